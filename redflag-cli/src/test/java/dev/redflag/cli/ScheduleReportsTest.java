@@ -83,7 +83,8 @@ class ScheduleReportsTest {
             null,
             0,
             Attribution.NONE,
-            new EvidenceRecord(claim, new String[0], calls, "use compute")),
+            new EvidenceRecord(claim, new String[0], calls, "use compute"),
+            null),
         1);
   }
 

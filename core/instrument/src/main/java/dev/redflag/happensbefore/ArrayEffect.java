@@ -1,5 +1,6 @@
 package dev.redflag.happensbefore;
 
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import java.util.List;
 
 /**
@@ -63,24 +64,6 @@ public record ArrayEffect(Kind kind, boolean before, boolean lent, Range range, 
     }
   }
 
-  /** How a range is given. */
-  public enum Form {
-    /** All elements. */
-    WHOLE,
-    /** All elements, and those of the arrays among them. */
-    DEEP,
-    /** From a up to b. */
-    FROM_TO,
-    /** From a up to b, or to the array's end. */
-    FROM_TILL,
-    /** As many as b, from a on. */
-    AT_COUNT,
-    /** As many as lie between b and c, from a on. */
-    AT_SPAN,
-    /** Up to the first null, if the array is what the call returns. */
-    SHOWN
-  }
-
   /** Stands for the call's result where an argument's number is expected. */
   public static final int RESULT = 0;
 
@@ -98,14 +81,14 @@ public record ArrayEffect(Kind kind, boolean before, boolean lent, Range range, 
    * @param array number of the argument that is the array, from 1
    * @param a number of the argument that the form calls a, or {@link #RESULT} or {@link #ZERO}
    */
-  public record Range(int array, Form form, int a, int b, int c) {
-    static Range of(int array, Form form) {
+  public record Range(int array, RangeForm form, int a, int b, int c) {
+    static Range of(int array, RangeForm form) {
       return new Range(array, form, ZERO, ZERO, ZERO);
     }
 
     /** Whether the range depends on what the call returns. */
     public boolean needsResult() {
-      return form == Form.SHOWN || a == RESULT || b == RESULT || c == RESULT;
+      return form == RangeForm.SHOWN || a == RESULT || b == RESULT || c == RESULT;
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.redflag.happensbefore;
 
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,32 +166,34 @@ final class ArrayParser {
   private Range range(Words words) {
     int array = words.number();
     if (words.take("deep")) {
-      return Range.of(array, Form.DEEP);
+      return Range.of(array, RangeForm.DEEP);
     } else if (words.take("shown")) {
-      return Range.of(array, Form.SHOWN);
+      return Range.of(array, RangeForm.SHOWN);
     } else if (words.take("till")) {
-      return new Range(array, Form.FROM_TILL, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
+      return new Range(
+          array, RangeForm.FROM_TILL, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
     } else if (words.take("first")) {
-      return new Range(array, Form.AT_COUNT, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
+      return new Range(
+          array, RangeForm.AT_COUNT, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
     } else if (words.take("from")) {
       int a = words.argument();
       boolean till = words.take("till");
       if (!till && !words.take("to")) {
         throw error("After from there is a to or a till.");
       }
-      Form form = till ? Form.FROM_TILL : Form.FROM_TO;
+      RangeForm form = till ? RangeForm.FROM_TILL : RangeForm.FROM_TO;
       return new Range(array, form, a, words.argument(), ArrayEffect.ZERO);
     } else if (words.take("at")) {
       int a = words.argument();
       if (words.take("count")) {
-        return new Range(array, Form.AT_COUNT, a, words.argument(), ArrayEffect.ZERO);
+        return new Range(array, RangeForm.AT_COUNT, a, words.argument(), ArrayEffect.ZERO);
       }
       if (words.take("span")) {
-        return new Range(array, Form.AT_SPAN, a, words.argument(), words.argument());
+        return new Range(array, RangeForm.AT_SPAN, a, words.argument(), words.argument());
       }
       throw error("After at there is a count or a span.");
     }
-    return Range.of(array, Form.WHOLE);
+    return Range.of(array, RangeForm.WHOLE);
   }
 
   /** The words of an effect, taken from the left. */

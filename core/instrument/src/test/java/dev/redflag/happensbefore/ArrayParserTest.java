@@ -3,9 +3,9 @@ package dev.redflag.happensbefore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ class ArrayParserTest {
   @Test
   void readsMethodsOfAClass() {
     List<ArrayEffect> whole =
-        List.of(new ArrayEffect(Kind.READ, false, false, Range.of(1, Form.WHOLE), null));
+        List.of(new ArrayEffect(Kind.READ, false, false, Range.of(1, RangeForm.WHOLE), null));
 
     assertThat(
             parse(
@@ -56,14 +56,20 @@ class ArrayParserTest {
                 "read 1 from 2 to 3, write 1 from 2 till 3, before read 1 till 2, read 1 first 2,"
                     + " read 1 at 2 count result, write 1 at 4 span 2 3, write 1 shown, read 1 deep"))
         .containsExactly(
-            new ArrayEffect(Kind.READ, false, false, new Range(1, Form.FROM_TO, 2, 3, -1), null),
-            new ArrayEffect(Kind.WRITE, false, false, new Range(1, Form.FROM_TILL, 2, 3, -1), null),
-            new ArrayEffect(Kind.READ, true, false, new Range(1, Form.FROM_TILL, -1, 2, -1), null),
-            new ArrayEffect(Kind.READ, false, false, new Range(1, Form.AT_COUNT, -1, 2, -1), null),
-            new ArrayEffect(Kind.READ, false, false, new Range(1, Form.AT_COUNT, 2, 0, -1), null),
-            new ArrayEffect(Kind.WRITE, false, false, new Range(1, Form.AT_SPAN, 4, 2, 3), null),
-            new ArrayEffect(Kind.WRITE, false, false, Range.of(1, Form.SHOWN), null),
-            new ArrayEffect(Kind.READ, false, false, Range.of(1, Form.DEEP), null));
+            new ArrayEffect(
+                Kind.READ, false, false, new Range(1, RangeForm.FROM_TO, 2, 3, -1), null),
+            new ArrayEffect(
+                Kind.WRITE, false, false, new Range(1, RangeForm.FROM_TILL, 2, 3, -1), null),
+            new ArrayEffect(
+                Kind.READ, true, false, new Range(1, RangeForm.FROM_TILL, -1, 2, -1), null),
+            new ArrayEffect(
+                Kind.READ, false, false, new Range(1, RangeForm.AT_COUNT, -1, 2, -1), null),
+            new ArrayEffect(
+                Kind.READ, false, false, new Range(1, RangeForm.AT_COUNT, 2, 0, -1), null),
+            new ArrayEffect(
+                Kind.WRITE, false, false, new Range(1, RangeForm.AT_SPAN, 4, 2, 3), null),
+            new ArrayEffect(Kind.WRITE, false, false, Range.of(1, RangeForm.SHOWN), null),
+            new ArrayEffect(Kind.READ, false, false, Range.of(1, RangeForm.DEEP), null));
   }
 
   @Test
@@ -71,13 +77,17 @@ class ArrayParserTest {
     assertThat(effects("deep-equals 1 2, order 1 from 2 to 3 4 from 5 to 6"))
         .containsExactly(
             new ArrayEffect(
-                Kind.DEEP_EQUALS, false, false, Range.of(1, Form.WHOLE), Range.of(2, Form.WHOLE)),
+                Kind.DEEP_EQUALS,
+                false,
+                false,
+                Range.of(1, RangeForm.WHOLE),
+                Range.of(2, RangeForm.WHOLE)),
             new ArrayEffect(
                 Kind.ORDER,
                 false,
                 false,
-                new Range(1, Form.FROM_TO, 2, 3, -1),
-                new Range(4, Form.FROM_TO, 5, 6, -1)));
+                new Range(1, RangeForm.FROM_TO, 2, 3, -1),
+                new Range(4, RangeForm.FROM_TO, 5, 6, -1)));
   }
 
   @Test
@@ -89,12 +99,13 @@ class ArrayParserTest {
     List<ArrayRow> rows = parser.parse();
     assertThat(rows).extracting(ArrayRow::className).containsExactly("a.B");
     assertThat(rows.get(0).effects())
-        .containsExactly(new ArrayEffect(Kind.READ, true, true, Range.of(1, Form.WHOLE), null));
+        .containsExactly(
+            new ArrayEffect(Kind.READ, true, true, Range.of(1, RangeForm.WHOLE), null));
     assertThat(parser.locked()).extracting(ArrayRow::className).containsExactly("a.C");
     assertThat(parser.locked().get(0).effects())
         .containsExactly(
             new ArrayEffect(
-                Kind.WRITE, false, false, new Range(1, Form.AT_COUNT, -1, -2, -1), null));
+                Kind.WRITE, false, false, new Range(1, RangeForm.AT_COUNT, -1, -2, -1), null));
   }
 
   @ParameterizedTest

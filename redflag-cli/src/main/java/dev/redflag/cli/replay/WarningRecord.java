@@ -36,7 +36,8 @@ final class WarningRecord {
         null,
         0,
         Attribution.NONE,
-        w.witness() == null ? null : EvidenceRecord.ofRace(w.witness().toArray(new String[0])));
+        w.witness() == null ? null : EvidenceRecord.ofRace(w.witness().toArray(new String[0])),
+        null);
   }
 
   /** What a location is to the user: a list's elements are its state. */

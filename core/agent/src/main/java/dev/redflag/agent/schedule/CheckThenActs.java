@@ -272,7 +272,8 @@ final class CheckThenActs {
             null,
             System.identityHashCode(container),
             new Attribution(act.work(), other.work(), tests.tests()),
-            evidence);
+            evidence,
+            null);
     Execution earlier = actsNow ? other : act;
     // Negative numbers keep these sites apart from the detector's.
     RaceScreen.Candidate candidate =

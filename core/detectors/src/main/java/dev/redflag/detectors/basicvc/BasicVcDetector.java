@@ -1,5 +1,6 @@
 package dev.redflag.detectors.basicvc;
 
+import dev.redflag.detectors.state.AccessHistory;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -15,16 +16,16 @@ public final class BasicVcDetector extends HappensBeforeDetector {
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    return !t.holdsBack(base, slot, side, site) && BasicVcVarState.of(base, slot).read(t, site);
+    return !t.holdsBack(base, slot, side, site) && AccessHistory.of(base, slot).read(t, site);
   }
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    return BasicVcVarState.of(base, slot).checkRead(t);
+    return AccessHistory.of(base, slot).checkRead(t);
   }
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    return BasicVcVarState.of(base, slot).write(t, site);
+    return AccessHistory.of(base, slot).write(t, site);
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.djit;
 
+import dev.redflag.detectors.state.AccessHistory;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -19,19 +20,19 @@ public final class DjitDetector extends HappensBeforeDetector {
     if (t.holdsBack(base, slot, side, site)) {
       return false;
     }
-    DjitVarState x = DjitVarState.of(base, slot);
+    AccessHistory x = AccessHistory.of(base, slot);
     // [DJIT+ READ SAME EPOCH], else [DJIT+ READ]
     return !x.reads.has(t) && x.read(t, site);
   }
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    return DjitVarState.of(base, slot).checkRead(t);
+    return AccessHistory.of(base, slot).checkRead(t);
   }
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    DjitVarState x = DjitVarState.of(base, slot);
+    AccessHistory x = AccessHistory.of(base, slot);
     // [DJIT+ WRITE SAME EPOCH], else [DJIT+ WRITE]
     return !x.writes.has(t) && x.write(t, site);
   }

@@ -1,6 +1,7 @@
 package dev.redflag.detectors.racetrack;
 
 import dev.redflag.runtime.memory.Memory;
+import java.util.Arrays;
 
 /**
  * All locksets ever met, each once, by index; index 0 is the empty set (RaceTrack, section 3.2).
@@ -93,23 +94,11 @@ public final class LockSetTable {
   private Entry find(RaceTrackSync[] locks, int hash) {
     Entry[] b = buckets;
     for (Entry e = b[hash & b.length - 1]; e != null; e = e.next) {
-      if (e.hash == hash && same(e.locks, locks)) {
+      if (e.hash == hash && Arrays.equals(e.locks, locks)) {
         return e;
       }
     }
     return null;
-  }
-
-  private static boolean same(RaceTrackSync[] a, RaceTrackSync[] b) {
-    if (a.length != b.length) {
-      return false;
-    }
-    for (int i = 0; i < a.length; i++) {
-      if (a[i] != b[i]) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private Entry add(RaceTrackSync[] locks, int hash) {
@@ -123,9 +112,7 @@ public final class LockSetTable {
         sweep();
       }
       if (used == byIndex.length) {
-        Entry[] longer = new Entry[used << 1];
-        System.arraycopy(byIndex, 0, longer, 0, used);
-        byIndex = longer;
+        byIndex = Arrays.copyOf(byIndex, used << 1);
       }
       Entry made = new Entry(used++, locks, hash);
       Memory.U.putReferenceRelease(
@@ -181,12 +168,7 @@ public final class LockSetTable {
         left[n++] = l;
       }
     }
-    if (n == locks.length) {
-      return locks;
-    }
-    RaceTrackSync[] trimmed = new RaceTrackSync[n];
-    System.arraycopy(left, 0, trimmed, 0, n);
-    return trimmed;
+    return n == locks.length ? locks : Arrays.copyOf(left, n);
   }
 
   /** The index of the locks that two sets have in common. */

@@ -1,5 +1,7 @@
 package dev.redflag.detectors.racetrack;
 
+import java.util.Arrays;
+
 /**
  * A set of accesses that are estimated to be concurrent, as thread ids and clocks (RaceTrack,
  * section 2.1). Immutable, in order of ids.
@@ -80,15 +82,7 @@ public final class ThreadSet {
 
   @Override
   public boolean equals(Object o) {
-    if (!(o instanceof ThreadSet s) || s.ids.length != ids.length) {
-      return false;
-    }
-    for (int i = 0; i < ids.length; i++) {
-      if (s.ids[i] != ids[i] || s.clocks[i] != clocks[i]) {
-        return false;
-      }
-    }
-    return true;
+    return o instanceof ThreadSet s && Arrays.equals(ids, s.ids) && Arrays.equals(clocks, s.clocks);
   }
 
   @Override

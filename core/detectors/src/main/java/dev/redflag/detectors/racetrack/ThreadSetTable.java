@@ -134,12 +134,8 @@ public final class ThreadSetTable {
 
   private void grow() {
     int n = sets.length << 1;
-    ThreadSet[] s = new ThreadSet[n];
-    int[] c = new int[n];
-    System.arraycopy(sets, 0, s, 0, used);
-    System.arraycopy(counts, 0, c, 0, used);
-    sets = s;
-    counts = c;
+    sets = Arrays.copyOf(sets, n);
+    counts = Arrays.copyOf(counts, n);
     nexts = new int[n];
     buckets = new int[n];
     for (int i = 1; i < used; i++) {

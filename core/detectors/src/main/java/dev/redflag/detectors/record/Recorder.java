@@ -167,12 +167,51 @@ public final class Recorder extends Detector {
     return events;
   }
 
-  /** Begins to record an event; turns the hooks off, and returns their previous state. */
-  private boolean recording(ThreadState t) {
+  /**
+   * Records an event of thread {@code by}, in thread {@code t} and with its hooks off. What the
+   * event names is defined before its record begins.
+   *
+   * @param subject the side of a location, a sync object or a started thread
+   * @param value the slot of a location, the ordinal of an edge's kind, or a detail
+   */
+  private void record(
+      ThreadState t, ThreadState by, int operation, Object subject, long value, int site) {
+    if (failure != null) {
+      return;
+    }
     boolean before = t.enterRuntime();
     events++;
     out.mark();
-    return before;
+    try {
+      int place = names.site(site);
+      int thread = names.thread(by);
+      switch (operation) {
+        case TraceFormat.READ, TraceFormat.WRITE, TraceFormat.CHECKED_READ -> {
+          names.locate(value, subject);
+          out.begin(thread, operation).number(names.object).number(names.ordinal).number(place);
+        }
+        case TraceFormat.BIRTH, TraceFormat.FINALIZATION -> {
+          names.locate(value, subject);
+          out.begin(thread, operation).number(names.object).number(0);
+        }
+        case TraceFormat.ACQUIRE, TraceFormat.RELEASE, TraceFormat.RETRACT -> {
+          SyncObject object = (SyncObject) subject;
+          int sync = names.sync(object);
+          place = operation == TraceFormat.ACQUIRE ? names.site(by.locks.siteOf(object)) : 0;
+          out.begin(thread, operation).number((int) value).number(sync).number(place);
+        }
+        case TraceFormat.FORK -> {
+          int started = names.thread((ThreadState) subject);
+          out.begin(thread, operation).number(started).number(0);
+        }
+        case TraceFormat.BEGIN, TraceFormat.END -> out.begin(thread, operation).number(0);
+        default -> out.begin(thread, operation).number(place).number((int) value);
+      }
+    } catch (Throwable error) {
+      fail(error);
+    } finally {
+      t.inRuntime = before;
+    }
   }
 
   /**
@@ -231,7 +270,7 @@ public final class Recorder extends Detector {
       if (race && !held.isStillValid()) {
         return false;
       }
-      access(t, TraceFormat.CHECKED_READ, slot, side, site);
+      record(t, t, TraceFormat.CHECKED_READ, side, slot, site);
       return race;
     } finally {
       unlock();
@@ -252,7 +291,7 @@ public final class Recorder extends Detector {
       if (finished) {
         return false;
       }
-      access(t, operation, slot, side, site);
+      record(t, t, operation, side, slot, site);
       if (operation == TraceFormat.CHECKED_READ) {
         return detector.checkRead(t, base, slot, side, site);
       }
@@ -269,30 +308,13 @@ public final class Recorder extends Detector {
     }
   }
 
-  private void access(ThreadState t, int operation, long slot, Object side, int site) {
-    if (failure != null) {
-      return;
-    }
-    boolean before = recording(t);
-    try {
-      int place = names.site(site);
-      int thread = names.thread(t);
-      names.locate(slot, side);
-      out.begin(thread, operation).number(names.object).number(names.ordinal).number(place);
-    } catch (Throwable error) {
-      fail(error);
-    } finally {
-      t.inRuntime = before;
-    }
-  }
-
   @Override
   @ReservedStackAccess
   public void birth(ThreadState t, Object base, long slot, Object side) {
     lock();
     try {
       if (!finished) {
-        whole(t, TraceFormat.BIRTH, slot, side);
+        record(t, t, TraceFormat.BIRTH, side, slot, 0);
         detector.birth(t, base, slot, side);
       }
     } finally {
@@ -306,27 +328,11 @@ public final class Recorder extends Detector {
     lock();
     try {
       if (!finished) {
-        whole(t, TraceFormat.FINALIZATION, slot, side);
+        record(t, t, TraceFormat.FINALIZATION, side, slot, 0);
         detector.finalization(t, base, slot, side);
       }
     } finally {
       unlock();
-    }
-  }
-
-  private void whole(ThreadState t, int operation, long slot, Object side) {
-    if (failure != null) {
-      return;
-    }
-    boolean before = recording(t);
-    try {
-      int thread = names.thread(t);
-      names.locate(slot, side);
-      out.begin(thread, operation).number(names.object).number(0);
-    } catch (Throwable error) {
-      fail(error);
-    } finally {
-      t.inRuntime = before;
     }
   }
 
@@ -391,7 +397,7 @@ public final class Recorder extends Detector {
   }
 
   private void recordAhead(ThreadState t, int i) {
-    edge(t, aheadBy[i], TraceFormat.RELEASE, ahead[i], EdgeKind.EDGE);
+    record(t, aheadBy[i], TraceFormat.RELEASE, ahead[i], EdgeKind.EDGE.ordinal(), 0);
     aheads--;
     System.arraycopy(ahead, i + 1, ahead, i, aheads - i);
     System.arraycopy(aheadBy, i + 1, aheadBy, i, aheads - i);
@@ -433,26 +439,7 @@ public final class Recorder extends Detector {
   }
 
   private void edge(ThreadState t, int operation, SyncObject object, EdgeKind kind) {
-    edge(t, t, operation, object, kind);
-  }
-
-  /** Records, in thread {@code t}, what thread {@code by} did. */
-  private void edge(
-      ThreadState t, ThreadState by, int operation, SyncObject object, EdgeKind kind) {
-    if (failure != null) {
-      return;
-    }
-    boolean before = recording(t);
-    try {
-      int thread = names.thread(by);
-      int sync = names.sync(object);
-      int site = operation == TraceFormat.ACQUIRE ? names.site(by.locks.siteOf(object)) : 0;
-      out.begin(thread, operation).number(kind.ordinal()).number(sync).number(site);
-    } catch (Throwable error) {
-      fail(error);
-    } finally {
-      t.inRuntime = before;
-    }
+    record(t, t, operation, object, kind.ordinal(), 0);
   }
 
   @Override
@@ -462,27 +449,11 @@ public final class Recorder extends Detector {
     try {
       if (!finished) {
         recordAhead(parent, parent, null);
-        started(parent, child);
+        record(parent, parent, TraceFormat.FORK, child, 0, 0);
         detector.fork(parent, child);
       }
     } finally {
       unlock();
-    }
-  }
-
-  private void started(ThreadState parent, ThreadState child) {
-    if (failure != null) {
-      return;
-    }
-    boolean before = recording(parent);
-    try {
-      int thread = names.thread(parent);
-      int started = names.thread(child);
-      out.begin(thread, TraceFormat.FORK).number(started).number(0);
-    } catch (Throwable error) {
-      fail(error);
-    } finally {
-      parent.inRuntime = before;
     }
   }
 
@@ -492,7 +463,7 @@ public final class Recorder extends Detector {
     lock();
     try {
       if (!finished) {
-        mark(t, TraceFormat.BEGIN);
+        record(t, t, TraceFormat.BEGIN, null, 0, 0);
         detector.begin(t);
       }
     } finally {
@@ -509,7 +480,7 @@ public final class Recorder extends Detector {
       if (!finished) {
         recordAhead(t, t, null);
         edge(t, TraceFormat.RELEASE, ended, EdgeKind.EDGE);
-        mark(t, TraceFormat.END);
+        record(t, t, TraceFormat.END, null, 0, 0);
         detector.end(t, ended);
       }
     } finally {
@@ -531,28 +502,13 @@ public final class Recorder extends Detector {
     }
   }
 
-  private void mark(ThreadState t, int operation) {
-    if (failure != null) {
-      return;
-    }
-    boolean before = recording(t);
-    try {
-      int thread = names.thread(t);
-      out.begin(thread, operation).number(0);
-    } catch (Throwable error) {
-      fail(error);
-    } finally {
-      t.inRuntime = before;
-    }
-  }
-
   @Override
   @ReservedStackAccess
   public void lockCall(ThreadState t, int site, boolean tries) {
     lock();
     try {
       if (!finished) {
-        detail(t, TraceFormat.LOCK_CALL, site, tries ? 1 : 0);
+        record(t, t, TraceFormat.LOCK_CALL, null, tries ? 1 : 0, site);
         detector.lockCall(t, site, tries);
       }
     } finally {
@@ -566,27 +522,11 @@ public final class Recorder extends Detector {
     lock();
     try {
       if (!finished) {
-        detail(t, TraceFormat.UNOBSERVED, 0, effect);
+        record(t, t, TraceFormat.UNOBSERVED, null, effect, 0);
         detector.unobserved(t, effect);
       }
     } finally {
       unlock();
-    }
-  }
-
-  private void detail(ThreadState t, int operation, int site, int value) {
-    if (failure != null) {
-      return;
-    }
-    boolean before = recording(t);
-    try {
-      int place = names.site(site);
-      int thread = names.thread(t);
-      out.begin(thread, operation).number(place).number(value);
-    } catch (Throwable error) {
-      fail(error);
-    } finally {
-      t.inRuntime = before;
     }
   }
 

@@ -8,7 +8,7 @@ import dev.redflag.runtime.thread.ThreadState;
  * an access against it (FastTrack, section 2.2): what BasicVC does at every access and DJIT+ at the
  * first of an epoch.
  */
-public abstract class AccessHistory extends VarState {
+public final class AccessHistory extends VarState {
   /**
    * Of each thread its last read: {@code R_x} of FastTrack's figure 3, {@code ar_v} of MultiRace's.
    */
@@ -17,8 +17,14 @@ public abstract class AccessHistory extends VarState {
   /** Of each thread its last write: {@code W_x} and {@code aw_v}. */
   public final AccessVector writes = new AccessVector();
 
+  /** The state of a location, made at its first access. */
+  public static AccessHistory of(Object base, long slot) {
+    VarState there = find(base, slot);
+    return (AccessHistory) (there != null ? there : install(base, slot, new AccessHistory()));
+  }
+
   /** Checks a read and enters it; whether it races, then told in {@code t.prior}. */
-  public final boolean read(ThreadState t, int site) {
+  public boolean read(ThreadState t, int site) {
     boolean race;
     lock();
     try {
@@ -32,7 +38,7 @@ public abstract class AccessHistory extends VarState {
   }
 
   /** Checks a read without entering it. */
-  public final boolean checkRead(ThreadState t) {
+  public boolean checkRead(ThreadState t) {
     lock();
     try {
       return racesWithWrite(t);
@@ -42,7 +48,7 @@ public abstract class AccessHistory extends VarState {
   }
 
   /** Checks a write and enters it. */
-  public final boolean write(ThreadState t, int site) {
+  public boolean write(ThreadState t, int site) {
     boolean race;
     lock();
     try {

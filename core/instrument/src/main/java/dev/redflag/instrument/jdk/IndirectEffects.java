@@ -1,7 +1,6 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.ArrayEffect;
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
 import dev.redflag.instrument.config.ArrayMethods;
@@ -11,6 +10,7 @@ import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.jdk.arrays.BulkCalls;
 import dev.redflag.runtime.jdk.arrays.Comparison;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
 import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
@@ -239,7 +239,7 @@ public final class IndirectEffects implements IndirectCalls.Table {
       Object array = given[range.array() - 1];
       switch (effect.kind()) {
         case READ, WRITE -> {
-          if (range.form() == Form.SHOWN) {
+          if (range.form() == RangeForm.SHOWN) {
             BulkCalls.shown(receiver, array, result, method, site);
           } else {
             elements(effect, method, receiver, given, result, site);
@@ -269,18 +269,18 @@ public final class IndirectEffects implements IndirectCalls.Table {
       Range range = effect.range();
       int a = number(range.a(), given, result);
       int b = number(range.b(), given, result);
-      if (range.form() == Form.AT_SPAN) {
+      if (range.form() == RangeForm.AT_SPAN) {
         b = number(range.c(), given, result) - b;
       }
       BulkCalls.elements(receiver, given[range.array() - 1], a, b, method, site);
     }
 
     private static int from(Range range, Object[] given) {
-      return range.form() == Form.WHOLE ? 0 : number(range.a(), given, null);
+      return range.form() == RangeForm.WHOLE ? 0 : number(range.a(), given, null);
     }
 
     private static int to(Range range, Object[] given) {
-      return range.form() == Form.WHOLE ? -1 : number(range.b(), given, null);
+      return range.form() == RangeForm.WHOLE ? -1 : number(range.b(), given, null);
     }
 
     /** The number that a range is given by. */

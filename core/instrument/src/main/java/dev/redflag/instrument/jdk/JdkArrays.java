@@ -1,7 +1,6 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.ArrayEffect;
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayRow;
 import dev.redflag.happensbefore.MethodPattern;
@@ -83,7 +82,7 @@ public final class JdkArrays implements ArrayMethods {
   private static boolean hasResult(List<ArrayEffect> effects, Type type) {
     for (ArrayEffect effect : effects) {
       boolean fits =
-          effect.range().form() == Form.SHOWN
+          effect.range().form() == RangeForm.SHOWN
               ? type.getSort() >= Type.ARRAY
               : type == Type.INT_TYPE || type == Type.BOOLEAN_TYPE;
       if (effect.needsResult() && !fits) {
@@ -112,22 +111,12 @@ public final class JdkArrays implements ArrayMethods {
       ArrayEffect effect = effects.get(i);
       if (effect.kind() == Kind.READ || effect.kind() == Kind.WRITE) {
         boolean write = effect.kind() == Kind.WRITE;
-        numbers[i] = BulkEffects.add(new BulkEffect(form(effect.range().form()), write, method));
+        numbers[i] = BulkEffects.add(new BulkEffect(effect.range().form(), write, method));
         if (effect.lent()) {
           numbers[i] |= effect.before() ? BulkEffects.LENT_BEFORE : BulkEffects.LENT;
         }
       }
     }
     return new Call(effects, numbers, first.ofObjects());
-  }
-
-  private static RangeForm form(Form form) {
-    return switch (form) {
-      case WHOLE, SHOWN -> RangeForm.WHOLE;
-      case DEEP -> RangeForm.DEEP;
-      case FROM_TO -> RangeForm.FROM_TO;
-      case FROM_TILL -> RangeForm.FROM_TILL;
-      case AT_COUNT, AT_SPAN -> RangeForm.AT_COUNT;
-    };
   }
 }

@@ -1,11 +1,11 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.ArrayEffect;
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -125,7 +125,7 @@ final class LockedArrayPoints {
     v.visitVarInsn(Opcodes.ALOAD, local(range.array())); //   array
     push(v, range.a()); //                                    array from
     if (effect.kind() == Kind.READ) {
-      if (range.form() == Form.WHOLE) {
+      if (range.form() == RangeForm.WHOLE) {
         HookCalls.push(v, LockedArrays.WHOLE);
       } else {
         push(v, range.b());
@@ -160,7 +160,7 @@ final class LockedArrayPoints {
       v.visitInsn(Opcodes.DUP);
       v.visitVarInsn(Opcodes.ALOAD, 0); //                    result result monitor
     } else {
-      if (range.form() == Form.AT_SPAN) {
+      if (range.form() == RangeForm.AT_SPAN) {
         push(v, range.c());
         push(v, range.b());
         v.visitInsn(Opcodes.ISUB);

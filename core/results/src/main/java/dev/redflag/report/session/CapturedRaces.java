@@ -152,6 +152,7 @@ public final class CapturedRaces {
           optional(),
           0,
           Attribution.NONE,
+          null,
           null);
     }
 

@@ -4,6 +4,7 @@ import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.site.ClassInitializers;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.UnorderedUses;
@@ -100,7 +101,7 @@ public final class ClassInitHooks {
             return;
           }
           List<ClassRecord> found = new ArrayList<>();
-          collectInherited(found, used.getSuperclass(), used.getInterfaces());
+          ClassInitializers.addInherited(used, found);
           inherited = found.toArray(new ClassRecord[0]);
           record.initializedWith = inherited;
         }
@@ -131,25 +132,6 @@ public final class ClassInitHooks {
       DETECTOR.acquire(t, record.initialization, EdgeKind.EDGE);
     }
     return record.initialised;
-  }
-
-  /** Collects the supertypes that are initialized with a class (JLS 12.4.2, step 7). */
-  private static void collectInherited(
-      List<ClassRecord> found, @Nullable Class<?> superclass, Class<?>[] interfaces) {
-    if (superclass != null) {
-      ClassRecord record = ClassRecords.classRecord(superclass);
-      if (record != null && record.hasInitializer) {
-        found.add(record);
-      }
-      collectInherited(found, superclass.getSuperclass(), superclass.getInterfaces());
-    }
-    for (Class<?> i : interfaces) {
-      ClassRecord record = ClassRecords.classRecord(i);
-      if (record != null && record.hasDefaultMethods && record.hasInitializer) {
-        found.add(record);
-      }
-      collectInherited(found, null, i.getInterfaces());
-    }
   }
 
   /** A record is removed only when its class is unloaded, and a class in use is not. */

@@ -41,7 +41,8 @@ public final class DeadlockRecords {
         null,
         0,
         attribution,
-        new EvidenceRecord(claim, witness, steps, null));
+        new EvidenceRecord(claim, witness, steps, null),
+        null);
   }
 
   private static AccessRecord request(StepRecord[] steps, int holds) {

@@ -166,6 +166,7 @@ public final class MockHistory extends IdentityEntry {
             Doubts.ofAccess(t, true),
             0,
             Attribution.of(t, earlier.work),
+            null,
             null);
     int test = System.identityHashCode(Attribution.likelyTest(t)); // Each test gets the finding.
     Races.caught(race, one.site().hashCode() + test, other.site().hashCode() + test);

@@ -94,7 +94,8 @@ final class Occurrence implements RaceSink.Captured {
         doubt,
         location.object,
         attribution,
-        evidence);
+        evidence,
+        null);
   }
 
   private @Nullable String doubtOfFinalFields(AccessRecord write, AccessRecord read) {

@@ -42,53 +42,21 @@ public record RaceRecord(
     EvidenceRecord evidence,
     SharedPath sharedPath) {
 
-  /** A record of a race that is not between twins. */
-  public RaceRecord(
-      String detector,
-      LocationKind kind,
-      String variable,
-      int index,
-      boolean proved,
-      int level,
-      String accuracy,
-      boolean caught,
-      AccessRecord current,
-      AccessRecord earlier,
-      String doubt,
-      int object,
-      Attribution attribution,
-      EvidenceRecord evidence) {
-    this(
-        detector,
-        kind,
-        variable,
-        index,
-        proved,
-        level,
-        accuracy,
-        caught,
-        current,
-        earlier,
-        doubt,
-        object,
-        attribution,
-        evidence,
-        null);
-  }
-
   /**
    * Returns this record for a race between the twins of a test. The path and the doubt may be null.
    */
   public RaceRecord betweenTwins(TestCase test, SharedPath path, String newDoubt) {
     Attribution ofTest =
         new Attribution(attribution.current(), attribution.earlier(), List.of(test));
-    return new RaceRecord(
-        detector, kind, variable, index, proved, level, accuracy, caught, current, earlier,
-        newDoubt, object, ofTest, evidence, path);
+    return with(newDoubt, ofTest, path);
   }
 
   /** Returns this race as one that is only suspected. */
   public RaceRecord withDoubt(String newDoubt) {
+    return with(newDoubt, attribution, sharedPath);
+  }
+
+  private RaceRecord with(String newDoubt, Attribution attribution, SharedPath sharedPath) {
     return new RaceRecord(
         detector,
         kind,
@@ -133,6 +101,7 @@ public record RaceRecord(
         null,
         0,
         Attribution.NONE,
+        null,
         null);
   }
 

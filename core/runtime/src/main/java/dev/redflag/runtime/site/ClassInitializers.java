@@ -40,7 +40,8 @@ public final class ClassInitializers {
     }
   }
 
-  private static void addInherited(Class<?> c, List<ClassRecord> initializers) {
+  /** Collects the supertypes that are initialized with a class (JLS 12.4.2, step 7). */
+  public static void addInherited(Class<?> c, List<ClassRecord> initializers) {
     Class<?> superclass = c.getSuperclass();
     if (superclass != null) {
       add(ClassRecords.classRecord(superclass), initializers);

@@ -3,8 +3,8 @@ package dev.redflag.trace.detectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.detectors.djit.DjitDetector;
-import dev.redflag.detectors.djit.DjitVarState;
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
+import dev.redflag.detectors.state.AccessHistory;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.config.ShadowLayout;
@@ -52,7 +52,7 @@ class FastTrackFiguresTest {
   void figure1() {
     Detector djit = new DjitDetector();
     DetachedShadow x = new DetachedShadow(ShadowLayout.REFERENCE, 1, Holds.FIELDS);
-    DjitVarState state = DjitVarState.of(x.base(0), x.slot(0));
+    AccessHistory state = AccessHistory.of(x.base(0), x.slot(0));
     threads(4, 8);
     assertClocks(4, 0, 0, 8);
     assertLock(0, 0);
@@ -79,7 +79,7 @@ class FastTrackFiguresTest {
     assertWrites(state, 4, 8);
   }
 
-  private static void assertWrites(DjitVarState x, int at0, int at1) {
+  private static void assertWrites(AccessHistory x, int at0, int at1) {
     assertThat(new int[] {x.writes.clock(0), x.writes.clock(1)}).containsExactly(at0, at1);
   }
 

@@ -12,7 +12,6 @@ import static org.objectweb.asm.Opcodes.ISTORE;
 import static org.objectweb.asm.Opcodes.ISUB;
 
 import dev.redflag.happensbefore.ArrayEffect;
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
 import dev.redflag.instrument.config.ArrayMethods;
@@ -23,6 +22,7 @@ import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.jdk.arrays.BulkEffects;
 import dev.redflag.runtime.jdk.arrays.Comparison;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -116,7 +116,7 @@ final class ArrayCallWeaver {
     Range range = effect.range();
     switch (effect.kind()) {
       case READ, WRITE -> {
-        if (range.form() == Form.SHOWN) {
+        if (range.form() == RangeForm.SHOWN) {
           pushReceiver(after);
           after.local(ALOAD, locals[range.array()]).local(ALOAD, result);
           pushEffect(after, number); //        receiver array result effect
@@ -154,7 +154,7 @@ final class ArrayCallWeaver {
     pushReceiver(emitter);
     emitter.local(ALOAD, locals[range.array()]); //       receiver array
     pushInt(emitter, range.a()); //                       receiver array a
-    if (range.form() == Form.AT_SPAN) {
+    if (range.form() == RangeForm.AT_SPAN) {
       pushInt(emitter, range.c());
       pushInt(emitter, range.b());
       emitter.op(ISUB);
@@ -180,7 +180,7 @@ final class ArrayCallWeaver {
 
   /** Pushes the two ends of a range; 0 and -1 for a whole array. */
   private void bounds(Emitter emitter, Range range) {
-    if (range.form() == Form.WHOLE) {
+    if (range.form() == RangeForm.WHOLE) {
       emitter.op(ICONST_0).push(-1);
     } else {
       pushInt(emitter, range.a());

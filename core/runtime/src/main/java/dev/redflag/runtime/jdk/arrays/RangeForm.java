@@ -11,18 +11,22 @@ public enum RangeForm {
   /** From a up to b or to the array's end, whichever comes first. */
   FROM_TILL,
   /** As many as b from a on; none where that reaches out of the array. */
-  AT_COUNT;
+  AT_COUNT,
+  /** As many as lie between b and a third number, from a on. A hook gets their count as b. */
+  AT_SPAN,
+  /** Up to the first null, if the array is what the call returns. It has a hook of its own. */
+  SHOWN;
 
   /** The first element. */
   int from(int a) {
-    return this == WHOLE || this == DEEP ? 0 : a;
+    return this == WHOLE || this == DEEP || this == SHOWN ? 0 : a;
   }
 
   /**
    * The end of the elements in an array of that length; below the first one where none is meant.
    */
   int to(int a, int b, int length) {
-    if (this == WHOLE || this == DEEP) {
+    if (this == WHOLE || this == DEEP || this == SHOWN) {
       return length;
     }
     if (a < 0 || a > length || b < 0) {
