@@ -34,7 +34,7 @@ import java.util.Map;
  * lent      the call may lead to a locked method, which then enters the access
  * </pre>
  */
-final class ArrayParser {
+final class ArrayParser extends TableParser {
   private static final String[] NUMBERS = {
     "byte", "char", "short", "int", "long", "float", "double"
   };
@@ -42,40 +42,36 @@ final class ArrayParser {
     "boolean", "byte", "char", "short", "int", "long", "float", "double", "Object"
   };
 
-  private final String file;
-  private final String text;
   private final List<ArrayRow> rows = new ArrayList<>();
   private final List<ArrayRow> lockedRows = new ArrayList<>();
   private final Map<String, Kind> kinds = new HashMap<>();
   private String className;
   private boolean ofObjects;
   private boolean locked;
-  private int line;
 
   ArrayParser(String file, String text) {
-    this.file = file;
-    this.text = text;
+    super(file, text);
     for (Kind kind : Kind.values()) {
       kinds.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind);
     }
   }
 
   List<ArrayRow> parse() {
-    for (String raw : text.split("\n", -1)) {
-      line++;
-      int comment = raw.indexOf('#');
-      String content = (comment < 0 ? raw : raw.substring(0, comment)).trim();
-      if (content.startsWith("static ")
-          || content.startsWith("object ")
-          || content.startsWith("locked ")) {
-        locked = content.startsWith("locked ");
-        ofObjects = !content.startsWith("static ");
-        className = content.substring("object ".length()).trim();
-      } else if (!content.isEmpty()) {
-        method(content);
-      }
-    }
+    readLines();
     return rows;
+  }
+
+  @Override
+  void line(String content) {
+    if (content.startsWith("static ")
+        || content.startsWith("object ")
+        || content.startsWith("locked ")) {
+      locked = content.startsWith("locked ");
+      ofObjects = !content.startsWith("static ");
+      className = content.substring("object ".length()).trim();
+    } else {
+      method(content);
+    }
   }
 
   /** The rows of methods that access arrays under a lock of theirs, once all is read. */
@@ -235,9 +231,5 @@ final class ArrayParser {
       }
       return word.charAt(0) - '0';
     }
-  }
-
-  private RuleSyntaxException error(String sentence) {
-    return new RuleSyntaxException(file, line, sentence);
   }
 }

@@ -30,9 +30,7 @@ import java.util.Map;
  * with a condition on the result, {@code unless} with a test of a field, {@code on} with exceptions
  * that count like a return. The number may be missing in rules that are not the JDK's.
  */
-final class RuleParser {
-  private final String file;
-  private final String text;
+final class RuleParser extends TableParser {
 
   /** Whether each row begins with a number in the table of edges. */
   private final boolean numbered;
@@ -43,7 +41,6 @@ final class RuleParser {
   private final Map<String, Action> parsed = new HashMap<>();
 
   private String className;
-  private int line;
 
   /** A parser of the JDK's own rules, each with its number. */
   RuleParser(String file, String text) {
@@ -51,31 +48,17 @@ final class RuleParser {
   }
 
   RuleParser(String file, String text, boolean numbered) {
-    this.file = file;
-    this.text = text;
+    super(file, text);
     this.numbered = numbered;
   }
 
   List<Row> parse() {
-    int from = 0;
-    while (from < text.length()) {
-      int end = text.indexOf('\n', from);
-      if (end < 0) {
-        end = text.length();
-      }
-      line++;
-      line(text.substring(from, end));
-      from = end + 1;
-    }
+    readLines();
     return rows;
   }
 
-  private void line(String raw) {
-    int comment = raw.indexOf('#');
-    String s = (comment < 0 ? raw : raw.substring(0, comment)).strip();
-    if (s.isEmpty()) {
-      return;
-    }
+  @Override
+  void line(String s) {
     if (!numbered && Quotes.hasTypographic(s)) {
       throw error("The line is not valid: " + Quotes.TYPOGRAPHIC + ".");
     }
@@ -370,9 +353,5 @@ final class RuleParser {
 
   private static List<String> words(String s) {
     return Parts.of(s, ' ');
-  }
-
-  private RuleSyntaxException error(String sentence) {
-    return new RuleSyntaxException(file, line, sentence);
   }
 }

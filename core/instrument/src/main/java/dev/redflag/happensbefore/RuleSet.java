@@ -132,7 +132,7 @@ public final class RuleSet {
    */
   public RuleSet addStates(String file, String text) {
     StateParser parser = new StateParser(file, text);
-    parser.parse();
+    parser.readLines();
     states.addAll(parser.classes());
     stateArguments.addAll(parser.arguments());
     return this;

@@ -66,7 +66,7 @@ import java.util.Map;
  *                                              read-disjoint, read-sought, write-copied
  * </pre>
  */
-final class StateParser {
+final class StateParser extends TableParser {
   /** What a method does that stands behind one of these words. */
   private static final Map<String, StateAccess> VERBS =
       Map.ofEntries(
@@ -110,8 +110,6 @@ final class StateParser {
           Map.entry("read-if-refuted", StateAccess.of(false, StatePart.STRUCTURE, Outcome.REFUTED)),
           Map.entry("write-if-filled", StateAccess.of(true, StatePart.STRUCTURE, Outcome.FILLED)));
 
-  private final String file;
-  private final String text;
   private final Map<String, Map<String, StateAccess>> groups = new HashMap<>();
   private final List<StateClass> classes = new ArrayList<>();
   private final List<StateArgument> arguments = new ArrayList<>();
@@ -122,29 +120,8 @@ final class StateParser {
   /** The number of classes that the line before added. */
   private int added;
 
-  private int line;
-
   StateParser(String file, String text) {
-    this.file = file;
-    this.text = text;
-  }
-
-  void parse() {
-    int from = 0;
-    while (from < text.length()) {
-      int end = text.indexOf('\n', from);
-      if (end < 0) {
-        end = text.length();
-      }
-      line++;
-      String raw = text.substring(from, end);
-      from = end + 1;
-      int comment = raw.indexOf('#');
-      List<String> words = Parts.of(comment < 0 ? raw : raw.substring(0, comment), ' ');
-      if (!words.isEmpty()) {
-        line(words);
-      }
-    }
+    super(file, text);
   }
 
   List<StateClass> classes() {
@@ -155,7 +132,9 @@ final class StateParser {
     return arguments;
   }
 
-  private void line(List<String> words) {
+  @Override
+  void line(String content) {
+    List<String> words = Parts.of(content, ' ');
     String first = words.get(0);
     if (VERBS.containsKey(first)) {
       methods(words);
@@ -329,9 +308,5 @@ final class StateParser {
     if (words.size() < least) {
       throw error("Too few words after " + words.get(0) + ".");
     }
-  }
-
-  private RuleSyntaxException error(String sentence) {
-    return new RuleSyntaxException(file, line, sentence);
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StateParserTest {
   private static StateParser parse(String text) {
     StateParser parser = new StateParser("test.state", text);
-    parser.parse();
+    parser.readLines();
     return parser;
   }
 

@@ -1,12 +1,10 @@
 package dev.redflag.agent.schedule;
 
+import com.google.gson.Gson;
 import dev.redflag.instrument.config.SteeringPoint;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,41 +32,14 @@ public record SteeringPlan(
 
   /** Writes the plan for the JVMs that share a directory. */
   public void write(Path directory) throws IOException {
-    try (DataOutputStream out =
-        new DataOutputStream(Files.newOutputStream(directory.resolve(PLAN)))) {
-      out.writeInt(points.size());
-      for (SteeringPoint point : points) {
-        out.writeUTF(point.className());
-        out.writeUTF(point.method());
-        out.writeInt(point.line());
-        out.writeUTF(point.action().name());
-        out.writeUTF(point.member());
-      }
-      out.writeInt(first);
-      out.writeBoolean(comparesKeys);
-      out.writeInt(waitMillis);
-      out.writeBoolean(scheduled);
-    }
+    Files.writeString(directory.resolve(PLAN), new Gson().toJson(this));
   }
 
   static @Nullable SteeringPlan read(Path directory) throws IOException {
-    if (!Files.exists(directory.resolve(PLAN))) {
-      return null;
-    }
-    try (DataInputStream in = new DataInputStream(Files.newInputStream(directory.resolve(PLAN)))) {
-      List<SteeringPoint> points = new ArrayList<>();
-      for (int left = in.readInt(); left > 0; left--) {
-        points.add(
-            new SteeringPoint(
-                in.readUTF(),
-                in.readUTF(),
-                in.readInt(),
-                SteeringPoint.Action.valueOf(in.readUTF()),
-                in.readUTF()));
-      }
-      return new SteeringPlan(
-          points, in.readInt(), in.readBoolean(), in.readInt(), in.readBoolean());
-    }
+    Path file = directory.resolve(PLAN);
+    return Files.exists(file)
+        ? new Gson().fromJson(Files.readString(file), SteeringPlan.class)
+        : null;
   }
 
   /** Records that the parties have met. It uses a stream that an interrupt does not close. */

@@ -1,9 +1,6 @@
 package dev.redflag.analysis.finding;
 
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Findings that are likely to be one mistake: the same two methods race on variables of the same
@@ -29,14 +26,5 @@ public final class Problem {
   private static String hashWithMethods(String subject, Finding f) {
     List<String> names = FindingNames.raceNames(f);
     return FindingId.hash(NormalizedNames.className(subject), names.get(1), names.get(2));
-  }
-
-  /** How many findings each problem has. */
-  public static Map<String, Integer> sizes(Collection<Finding> findings) {
-    Map<String, Integer> sizes = new LinkedHashMap<>();
-    for (Finding f : findings) {
-      sizes.merge(of(f), 1, Integer::sum);
-    }
-    return sizes;
   }
 }

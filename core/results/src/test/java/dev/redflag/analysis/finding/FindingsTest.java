@@ -218,7 +218,6 @@ class FindingsTest {
     Finding f = finding("a.B.f", 3, 8, 1);
     assertThat(Problem.of(finding("a.B.g", 4, 9, 1))).isEqualTo(Problem.of(f)).hasSize(16);
     assertThat(Problem.of(finding("a.C.f", 3, 8, 1))).isNotEqualTo(Problem.of(f));
-    assertThat(Problem.sizes(List.of(f, finding("a.B.g", 4, 9, 1))).values()).containsExactly(2);
   }
 
   @Test

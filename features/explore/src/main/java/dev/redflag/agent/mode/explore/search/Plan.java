@@ -75,51 +75,19 @@ record Plan(
   }
 
   Plan withPatience(long steps) {
-    return new Plan(
-        subject,
-        seed,
-        startNanos,
-        startMillis,
-        rules,
-        racy,
-        steps,
-        leaks,
-        clientMillis,
-        reportsRaces);
+    return with(rules, steps, clientMillis, reportsRaces);
   }
 
   Plan awaitingClients(long millis) {
-    return new Plan(
-        subject, seed, startNanos, startMillis, rules, racy, patience, leaks, millis, reportsRaces);
+    return with(rules, patience, millis, reportsRaces);
   }
 
   Plan reportingRaces(boolean reports) {
-    return new Plan(
-        subject,
-        seed,
-        startNanos,
-        startMillis,
-        rules,
-        racy,
-        patience,
-        leaks,
-        clientMillis,
-        reports);
+    return with(rules, patience, clientMillis, reports);
   }
 
   Plan coarse() {
-    Rules other = rules.with(Rules.Granularity.COARSE);
-    return new Plan(
-        subject,
-        seed,
-        startNanos,
-        startMillis,
-        other,
-        racy,
-        patience,
-        leaks,
-        clientMillis,
-        reportsRaces);
+    return with(rules.with(Rules.Granularity.COARSE), patience, clientMillis, reportsRaces);
   }
 
   Plan withSeed(long other) {
@@ -148,6 +116,11 @@ record Plan(
         leaks,
         clientMillis,
         reportsRaces);
+  }
+
+  private Plan with(Rules rules, long patience, long millis, boolean reports) {
+    return new Plan(
+        subject, seed, startNanos, startMillis, rules, racy, patience, leaks, millis, reports);
   }
 
   /**
