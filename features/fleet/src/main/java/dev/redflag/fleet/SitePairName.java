@@ -10,6 +10,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SitePairName(String first, String second) {
+  public SitePairName reversed() {
+    return new SitePairName(second, first);
+  }
+
   @Override
   public String toString() {
     return first + "," + second;

@@ -6,8 +6,8 @@ import dev.redflag.analysis.pairs.Pairs;
 import dev.redflag.analysis.pairs.PairsFile;
 import dev.redflag.analysis.pairs.PairsFileException;
 import dev.redflag.fleet.RunReport;
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.Version;
-import dev.redflag.fleet.store.PairTable.Sites;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.sql.SQLException;
@@ -96,7 +96,8 @@ final class Candidates {
             String variable = queueVariable(group, sites.get(i));
             long weight = suspicion.weigh(variable, sites.get(i), sites.get(k), updaters, escaped);
             candidates.add(
-                new PairTable.Candidate(new Sites(names.get(i), names.get(k)), variable, weight));
+                new PairTable.Candidate(
+                    new SitePairName(names.get(i), names.get(k)), variable, weight));
           }
         }
       }

@@ -1,8 +1,8 @@
 package dev.redflag.fleet.store;
 
+import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.PairTable.Row;
-import dev.redflag.fleet.store.PairTable.Sites;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,11 +35,11 @@ final class Inheritance {
     Map<String, Long> oldDigests = versions.classDigests(old);
     pairs.addSeenSites(
         key, pairs.seenSites(old).stream().filter(site -> isUnchanged(site, oldDigests)).toList());
-    List<Sites> unchanged = new ArrayList<>();
-    List<Sites> changed = new ArrayList<>();
+    List<SitePairName> unchanged = new ArrayList<>();
+    List<SitePairName> changed = new ArrayList<>();
     // Retired pairs count too, because a version that never got any pairs may have retired them.
     for (Row row : pairs.all(old)) {
-      Sites sites = row.sites();
+      SitePairName sites = row.sites();
       if (isUnchanged(sites.first(), oldDigests) && isUnchanged(sites.second(), oldDigests)) {
         unchanged.add(sites);
       } else {
@@ -76,11 +76,11 @@ final class Inheritance {
 
   /** Copies the test history of the pairs whose sites {@link #matchSites} has found again. */
   void inheritHistories(VersionKey old, Map<String, String> matches) throws SQLException {
-    Map<Sites, Long> currentTries = new HashMap<>();
+    Map<SitePairName, Long> currentTries = new HashMap<>();
     for (Row row : pairs.all(key)) {
       currentTries.put(row.sites(), row.tries());
     }
-    List<Sites> reinstated = new ArrayList<>();
+    List<SitePairName> reinstated = new ArrayList<>();
     List<Row> histories = new ArrayList<>();
     // Pairs that are not retired count too, because the old version may have run again.
     for (Row row : pairs.retiredOrTried(old)) {
@@ -89,8 +89,9 @@ final class Inheritance {
       if (first == null || second == null) {
         continue;
       }
-      Sites matched = new Sites(first, second);
-      Sites sites = currentTries.containsKey(matched.reversed()) ? matched.reversed() : matched;
+      SitePairName matched = new SitePairName(first, second);
+      SitePairName sites =
+          currentTries.containsKey(matched.reversed()) ? matched.reversed() : matched;
       Long tries = currentTries.get(sites);
       if (tries == null) {
         continue;

@@ -40,18 +40,12 @@ final class PairTable {
   /** How far the queue is searched for pairs on further variables. */
   private static final int WINDOW = 256;
 
-  /** The two sites of a pair, in the order in which they are stored. */
-  record Sites(String first, String second) {
-    Sites reversed() {
-      return new Sites(second, first);
-    }
-  }
-
   /** A pair that is to be added. */
-  record Candidate(Sites sites, String variable, long weight) {}
+  record Candidate(SitePairName sites, String variable, long weight) {}
 
   /** A stored pair and its test history. */
-  record Row(Sites sites, long tries, long waits, long lastTry, boolean proved, boolean retired) {}
+  record Row(
+      SitePairName sites, long tries, long waits, long lastTry, boolean proved, boolean retired) {}
 
   private static final String SELECT_ROWS =
       "select site1, site2, tries, waits, last_try, proved_at, retired_at from pair" + OF_VERSION;
@@ -70,8 +64,7 @@ final class PairTable {
 
   SortedSet<String> seenSites(VersionKey key) throws SQLException {
     SortedSet<String> sites = new TreeSet<>();
-    for (String[] row :
-        sql.texts("select site from seen_site" + OF_VERSION, key.program(), key.digest())) {
+    for (String[] row : sql.texts("select site from seen_site" + OF_VERSION, key)) {
       sites.add(row[0]);
     }
     return sites;
@@ -84,7 +77,7 @@ final class PairTable {
         batch(
             "insert into seen_site (program, version, site) values (?, ?, ?) on conflict do nothing",
             sorted,
-            site -> new Object[] {key.program(), key.digest(), site});
+            site -> new Object[] {key, site});
     Set<String> added = new TreeSet<>();
     for (int i = 0; i < counts.length; i++) {
       if (counts[i] != 0) {
@@ -100,15 +93,7 @@ final class PairTable {
         "insert into pair (program, version, site1, site2, variable, weight)"
             + " values (?, ?, ?, ?, ?, ?) on conflict do nothing",
         pairs,
-        pair ->
-            new Object[] {
-              key.program(),
-              key.digest(),
-              pair.sites.first,
-              pair.sites.second,
-              pair.variable,
-              pair.weight
-            });
+        pair -> new Object[] {key, pair.sites, pair.variable, pair.weight});
   }
 
   /** Returns all pairs of a version, including retired ones. */
@@ -142,20 +127,15 @@ final class PairTable {
    * Returns up to {@code count} pairs near the head of the queue whose variables differ from each
    * other and from that of a pair.
    */
-  List<Row> nextOnOtherVariables(VersionKey key, Sites chosen, int count) throws SQLException {
+  List<Row> nextOnOtherVariables(VersionKey key, SitePairName chosen, int count)
+      throws SQLException {
     List<Row> rows = new ArrayList<>();
     if (count == 0) {
       return rows;
     }
     Set<String> variables = new TreeSet<>();
     variables.add(
-        sql.texts(
-                "select variable from pair" + OF_VERSION + OF_SITES,
-                key.program(),
-                key.digest(),
-                chosen.first,
-                chosen.second)
-            .get(0)[0]);
+        sql.texts("select variable from pair" + OF_VERSION + OF_SITES, key, chosen).get(0)[0]);
     String locking = sql.locksRows() ? " for update skip locked" : "";
     List<String[]> heads = new ArrayList<>(heads(key, URGENT));
     heads.addAll(heads(key, ""));
@@ -176,12 +156,11 @@ final class PairTable {
             + BY_PRIORITY
             + " limit "
             + WINDOW,
-        key.program(),
-        key.digest());
+        key);
   }
 
   /** Copies pairs with their history to another version of the program. */
-  void copy(VersionKey from, VersionKey to, List<Sites> pairs) throws SQLException {
+  void copy(VersionKey from, VersionKey to, List<SitePairName> pairs) throws SQLException {
     batch(
         "insert into pair (program, version, site1, site2, variable, weight, tries, waits,"
             + " last_try, proved_at) select program, ?, site1, site2, variable, weight, tries,"
@@ -190,7 +169,7 @@ final class PairTable {
             + OF_SITES
             + " on conflict do nothing",
         pairs,
-        pair -> new Object[] {to.digest(), from.program(), from.digest(), pair.first, pair.second});
+        pair -> new Object[] {to.digest(), from, pair});
   }
 
   /** Sets the tries and waits of pairs that have not been tested yet. */
@@ -201,68 +180,49 @@ final class PairTable {
             + OF_SITES
             + " and tries = 0",
         rows,
-        row ->
-            new Object[] {
-              row.tries,
-              row.waits,
-              row.lastTry,
-              key.program(),
-              key.digest(),
-              row.sites.first,
-              row.sites.second
-            });
+        row -> new Object[] {row.tries, row.waits, row.lastTry, key, row.sites});
   }
 
-  void retire(VersionKey key, List<Sites> pairs, long now) throws SQLException {
+  void retire(VersionKey key, List<SitePairName> pairs, long now) throws SQLException {
     batch(
         "update pair set retired_at = ?" + OF_VERSION + OF_SITES,
         pairs,
-        pair -> new Object[] {now, key.program(), key.digest(), pair.first, pair.second});
+        pair -> new Object[] {now, key, pair});
   }
 
-  void reinstate(VersionKey key, List<Sites> pairs) throws SQLException {
+  void reinstate(VersionKey key, List<SitePairName> pairs) throws SQLException {
     batch(
         "update pair set retired_at = null" + OF_VERSION + OF_SITES,
         pairs,
-        pair -> new Object[] {key.program(), key.digest(), pair.first, pair.second});
+        pair -> new Object[] {key, pair});
   }
 
   void reinstateAll(VersionKey key) throws SQLException {
     sql.update(
-        "update pair set retired_at = null" + OF_VERSION + " and retired_at is not null",
-        key.program(),
-        key.digest());
+        "update pair set retired_at = null" + OF_VERSION + " and retired_at is not null", key);
   }
 
-  void countTry(VersionKey key, Sites pair, long now) throws SQLException {
+  void countTry(VersionKey key, SitePairName pair, long now) throws SQLException {
     sql.update(
-        "update pair set tries = tries + 1, last_try = ?" + OF_VERSION + OF_SITES,
-        now,
-        key.program(),
-        key.digest(),
-        pair.first,
-        pair.second);
+        "update pair set tries = tries + 1, last_try = ?" + OF_VERSION + OF_SITES, now, key, pair);
   }
 
   /** Undoes {@link #countTry}. The sites may be in either order. */
-  void uncountTry(VersionKey key, Sites pair) throws SQLException {
+  void uncountTry(VersionKey key, SitePairName pair) throws SQLException {
     sql.update(
         "update pair set tries = tries - 1"
             + OF_VERSION
             + " and tries > 0 and ((site1 = ? and site2 = ?) or (site1 = ? and site2 = ?))",
-        key.program(),
-        key.digest(),
-        pair.first,
-        pair.second,
-        pair.second,
-        pair.first);
+        key,
+        pair,
+        pair.reversed());
   }
 
   /** Records the result of a run that tested a pair. */
   void recordResult(RunReport report) throws SQLException {
-    Sites tested = new Sites(report.first(), report.second());
+    SitePairName tested = new SitePairName(report.first(), report.second());
     recordResult(report, tested);
-    if (!tested.first.equals(tested.second)) {
+    if (!tested.first().equals(tested.second())) {
       recordResult(report, tested.reversed());
     }
     for (SitePairName pair : report.othersProved()) {
@@ -271,16 +231,13 @@ final class PairTable {
               + OF_VERSION
               + " and ((site1 = ? and site2 = ?) or (site1 = ? and site2 = ?))",
           report.ended(),
-          report.program(),
-          report.version(),
-          pair.first(),
-          pair.second(),
-          pair.second(),
-          pair.first());
+          VersionKey.of(report),
+          pair,
+          pair.reversed());
     }
   }
 
-  private void recordResult(RunReport report, Sites pair) throws SQLException {
+  private void recordResult(RunReport report, SitePairName pair) throws SQLException {
     sql.update(
         "update pair set waits = waits + ?,"
             + " proved_at = case when ? = 1 then coalesce(proved_at, ?) else proved_at end"
@@ -289,20 +246,17 @@ final class PairTable {
         report.waits(),
         report.proved() ? 1L : 0L,
         report.ended(),
-        report.program(),
-        report.version(),
-        pair.first,
-        pair.second);
+        VersionKey.of(report),
+        pair);
   }
 
   private List<Row> select(String clauses, VersionKey key, String... values) throws SQLException {
-    Object[] parameters =
-        Stream.concat(Stream.of(key.program(), key.digest()), Stream.of(values)).toArray();
+    Object[] parameters = Stream.concat(Stream.of(key), Stream.of(values)).toArray();
     List<Row> rows = new ArrayList<>();
     for (String[] row : sql.texts(SELECT_ROWS + clauses, parameters)) {
       rows.add(
           new Row(
-              new Sites(row[0], row[1]),
+              new SitePairName(row[0], row[1]),
               Long.parseLong(row[2]),
               Long.parseLong(row[3]),
               Long.parseLong(row[4]),

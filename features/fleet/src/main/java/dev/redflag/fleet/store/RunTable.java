@@ -4,6 +4,7 @@ import static dev.redflag.fleet.store.VersionKey.OF_VERSION;
 
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;
+import dev.redflag.fleet.SitePairName;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,7 @@ final class RunTable {
           + " values (?, ?, ?, ?, ?, ?, ?)";
 
   /** A run that has not ended, and the pair that it tests, if any. */
-  record Pending(VersionKey version, PairTable.@Nullable Sites pair) {}
+  record Pending(VersionKey version, @Nullable SitePairName pair) {}
 
   private final Sql sql;
 
@@ -37,8 +38,7 @@ final class RunTable {
             + " and kind = ? limit "
             + limit
             + ") as early",
-        key.program(),
-        key.digest(),
+        key,
         name(Kind.OBSERVE));
   }
 
@@ -56,23 +56,20 @@ final class RunTable {
             + " and kind = ? and assigned_at <= ?) limit "
             + limit
             + ") as late",
-        key.program(),
-        key.digest(),
+        key,
         name(Kind.CHASE),
         now + SKEW_MILLIS,
-        key.program(),
-        key.digest(),
+        key,
         name(Kind.OBSERVE),
         now + SKEW_MILLIS);
   }
 
-  void insert(String run, VersionKey key, Kind kind, PairTable.@Nullable Sites pair, long now)
+  void insert(String run, VersionKey key, Kind kind, @Nullable SitePairName pair, long now)
       throws SQLException {
     sql.update(
         INSERT,
         run,
-        key.program(),
-        key.digest(),
+        key,
         name(kind),
         pair == null ? null : pair.first(),
         pair == null ? null : pair.second(),
@@ -90,8 +87,7 @@ final class RunTable {
     }
     String[] row = rows.get(0);
     return new Pending(
-        new VersionKey(row[0], row[1]),
-        row[2] == null ? null : new PairTable.Sites(row[2], row[3]));
+        new VersionKey(row[0], row[1]), row[2] == null ? null : new SitePairName(row[2], row[3]));
   }
 
   /** Records the end of a run, even if its start is unknown. Returns false if it had ended. */
@@ -99,8 +95,7 @@ final class RunTable {
     sql.update(
         INSERT + " on conflict do nothing",
         report.run(),
-        report.program(),
-        report.version(),
+        VersionKey.of(report),
         name(report.kind()),
         report.first(),
         report.second(),

@@ -5,7 +5,6 @@ import dev.redflag.fleet.RunReport.Kind;
 import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.PairTable.Row;
-import dev.redflag.fleet.store.PairTable.Sites;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +43,12 @@ final class Scheduler {
     Row next = (kind == Kind.CHASE && alone == null) ? tables.pairs().next(key) : alone;
     if (next != null) {
       tables.pairs().countTry(key, next.sites(), now);
-      Sites sites = inTurn(next);
+      SitePairName sites = inTurn(next);
       List<SitePairName> others = new ArrayList<>();
       int more = alone == null ? maxPairs - 1 : 0;
       for (Row other : tables.pairs().nextOnOtherVariables(key, next.sites(), more)) {
         tables.pairs().countTry(key, other.sites(), now);
-        others.add(new SitePairName(inTurn(other).first(), inTurn(other).second()));
+        others.add(inTurn(other));
       }
       tables.runs().insert(run, key, Kind.CHASE, sites, now);
       return () -> new Assignment.Chase(run, sites.first(), sites.second(), !hasPairs, others);
@@ -68,7 +67,7 @@ final class Scheduler {
   }
 
   /** Threads pause at the two sites of a pair in alternate runs. */
-  private static Sites inTurn(Row pair) {
+  private static SitePairName inTurn(Row pair) {
     return pair.tries() % 2 == 1 ? pair.sites().reversed() : pair.sites();
   }
 
@@ -84,7 +83,7 @@ final class Scheduler {
     }
     if (assignment instanceof Assignment.Chase chase) {
       for (SitePairName other : chase.others()) {
-        tables.pairs().uncountTry(pending.version(), new Sites(other.first(), other.second()));
+        tables.pairs().uncountTry(pending.version(), other);
       }
     }
     tables.runs().delete(run);

@@ -1,5 +1,6 @@
 package dev.redflag.fleet.store;
 
+import dev.redflag.fleet.SitePairName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -76,14 +77,20 @@ final class Sql {
     }
   }
 
+  /** A version and a pair each fill two parameters. */
   private static void set(PreparedStatement statement, Object... values) throws SQLException {
-    for (int i = 0; i < values.length; i++) {
-      if (values[i] instanceof Long number) {
-        statement.setLong(i + 1, number);
-      } else if (values[i] instanceof Integer number) {
-        statement.setLong(i + 1, number);
+    int next = 1;
+    for (Object value : values) {
+      if (value instanceof VersionKey key) {
+        statement.setString(next++, key.program());
+        statement.setString(next++, key.digest());
+      } else if (value instanceof SitePairName pair) {
+        statement.setString(next++, pair.first());
+        statement.setString(next++, pair.second());
+      } else if (value instanceof Number number) {
+        statement.setLong(next++, number.longValue());
       } else {
-        statement.setString(i + 1, (String) values[i]);
+        statement.setString(next++, (String) value);
       }
     }
   }

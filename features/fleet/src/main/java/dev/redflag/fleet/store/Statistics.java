@@ -60,9 +60,7 @@ final class Statistics {
             + PairTable.BY_PRIORITY
             + " limit "
             + NEXT_PAIRS_SHOWN;
-    return sql.texts(query, key.program(), key.digest()).stream()
-        .map(row -> row[0] + "," + row[1])
-        .toList();
+    return sql.texts(query, key).stream().map(row -> row[0] + "," + row[1]).toList();
   }
 
   StoreSize size() throws SQLException {
@@ -78,6 +76,6 @@ final class Statistics {
   }
 
   private long number(String query, VersionKey key) throws SQLException {
-    return sql.number(query, key.program(), key.digest());
+    return sql.number(query, key);
   }
 }

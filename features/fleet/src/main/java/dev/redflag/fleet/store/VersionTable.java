@@ -24,7 +24,7 @@ final class VersionTable {
     String insert =
         "insert into program_version (program, version, first_seen) values (?, ?, ?)"
             + " on conflict do nothing";
-    return sql.update(insert, key.program(), key.digest(), now) > 0;
+    return sql.update(insert, key, now) > 0;
   }
 
   /** Returns all versions, with the newest of each program first. */
@@ -50,11 +50,7 @@ final class VersionTable {
   }
 
   void setPredecessor(VersionKey key, VersionKey predecessor) throws SQLException {
-    sql.update(
-        "update program_version set taken_from = ?" + OF_VERSION,
-        predecessor.digest(),
-        key.program(),
-        key.digest());
+    sql.update("update program_version set taken_from = ?" + OF_VERSION, predecessor.digest(), key);
   }
 
   /** Returns the version from which a version inherited its pairs. */
@@ -66,7 +62,7 @@ final class VersionTable {
   boolean hasStaticPairs(VersionKey key) throws SQLException {
     String count =
         "select count(*) from program_version" + OF_VERSION + " and static_pairs is not null";
-    return sql.number(count, key.program(), key.digest()) > 0;
+    return sql.number(count, key) > 0;
   }
 
   /** Returns the static pairs in the format of a pairs file. */
@@ -85,8 +81,7 @@ final class VersionTable {
         text,
         count,
         lines.toString(),
-        key.program(),
-        key.digest());
+        key);
   }
 
   /** Returns the anchors by site name. The map is empty if they are unknown. */
@@ -105,10 +100,7 @@ final class VersionTable {
   Map<String, Long> classDigests(VersionKey key) throws SQLException {
     Map<String, Long> digests = new HashMap<>();
     for (String[] row :
-        sql.texts(
-            "select class_name, digest from class_digest" + OF_VERSION,
-            key.program(),
-            key.digest())) {
+        sql.texts("select class_name, digest from class_digest" + OF_VERSION, key)) {
       digests.put(row[0], Long.valueOf(row[1]));
     }
     return digests;
@@ -118,8 +110,7 @@ final class VersionTable {
     sql.update(
         "insert into class_digest (program, version, class_name, digest) values (?, ?, ?, ?)"
             + " on conflict do nothing",
-        key.program(),
-        key.digest(),
+        key,
         className,
         digest);
   }
@@ -130,10 +121,7 @@ final class VersionTable {
    */
   void lock(VersionKey key) throws SQLException {
     if (sql.locksRows()) {
-      sql.texts(
-          "select 1 from program_version" + OF_VERSION + " for update",
-          key.program(),
-          key.digest());
+      sql.texts("select 1 from program_version" + OF_VERSION + " for update", key);
     }
   }
 
@@ -147,14 +135,14 @@ final class VersionTable {
                 before));
     for (VersionKey key : unused) {
       for (String table : List.of("pair", "seen_site", "class_digest", "program_version")) {
-        sql.update("delete from " + table + OF_VERSION, key.program(), key.digest());
+        sql.update("delete from " + table + OF_VERSION, key);
       }
     }
     return unused.size();
   }
 
   private @Nullable String firstText(String query, VersionKey key) throws SQLException {
-    List<String[]> rows = sql.texts(query, key.program(), key.digest());
+    List<String[]> rows = sql.texts(query, key);
     return rows.isEmpty() ? null : rows.get(0)[0];
   }
 
