@@ -1,6 +1,7 @@
 package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.runtime.thread.Prefixes;
 import java.io.IOException;
 import java.util.Enumeration;
 import java.util.jar.JarEntry;
@@ -11,7 +12,7 @@ import java.util.jar.JarFile;
  * class of ours would load it, and so run the JVM's class loading inside the program's operation.
  */
 public final class RuntimeClasses {
-  private static final String[] PACKAGES = {"java/redflag/", "dev/redflag/runtime/"};
+  private static final Prefixes PACKAGES = Prefixes.of("java/redflag/", "dev/redflag/runtime/");
 
   /** Needed only by detectors that sample; it makes the JDK start a thread for virtual threads. */
   public static final String SAMPLING = "dev/redflag/runtime/mode/sampling/";
@@ -28,7 +29,8 @@ public final class RuntimeClasses {
   /** Needed only for twins. */
   public static final String TWINS = "dev/redflag/runtime/mode/twins/";
 
-  private static final String[] OPTIONAL = {TWINS, SAMPLING, FAST, EXPLORE, EXPLORE_HOOKS};
+  private static final Prefixes OPTIONAL =
+      Prefixes.of(TWINS, SAMPLING, FAST, EXPLORE, EXPLORE_HOOKS);
 
   private RuntimeClasses() {}
 
@@ -43,11 +45,12 @@ public final class RuntimeClasses {
    * @param more names of packages, with slashes, whose classes are among them
    */
   public static void initialize(String... more) throws IOException {
+    Prefixes further = Prefixes.of(more);
     AgentLoader loader = (AgentLoader) RuntimeClasses.class.getClassLoader();
     try (JarFile jar = new JarFile(loader.file(), false)) {
       for (Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
         String name = entries.nextElement().getName();
-        boolean wanted = isRuntime(name) || isOf(name, more);
+        boolean wanted = isRuntime(name) || further.match(name);
         if (wanted && name.endsWith(".class") && !name.endsWith("/package-info.class")) {
           initializeClass(name.substring(0, name.length() - ".class".length()).replace('/', '.'));
         }
@@ -65,16 +68,7 @@ public final class RuntimeClasses {
   }
 
   private static boolean isRuntime(String name) {
-    return isOf(name, PACKAGES) && !isOf(name, OPTIONAL);
-  }
-
-  private static boolean isOf(String name, String[] packages) {
-    for (String prefix : packages) {
-      if (name.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
+    return PACKAGES.match(name) && !OPTIONAL.match(name);
   }
 
   private static void initializeClass(String name) {

@@ -1,6 +1,7 @@
 package dev.redflag.detectors.multirace;
 
 import dev.redflag.runtime.sync.SyncObject;
+import java.util.Arrays;
 
 /**
  * One meeting of threads at a barrier: who arrived, and as which of its arrivals. Complete, and
@@ -21,12 +22,8 @@ final class BarrierMeeting {
 
   void arrive(MultiRaceThread thread) {
     if (size == parties.length) {
-      MultiRaceThread[] p = new MultiRaceThread[size << 1];
-      int[] a = new int[size << 1];
-      System.arraycopy(parties, 0, p, 0, size);
-      System.arraycopy(arrivals, 0, a, 0, size);
-      parties = p;
-      arrivals = a;
+      arrivals = Arrays.copyOf(arrivals, size << 1);
+      parties = Arrays.copyOf(parties, size << 1);
     }
     parties[size] = thread;
     arrivals[size++] = ++thread.arrivals;

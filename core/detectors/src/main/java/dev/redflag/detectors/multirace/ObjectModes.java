@@ -3,6 +3,7 @@ package dev.redflag.detectors.multirace;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.SideAccess;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 
 /**
  * The objects that one thread checks otherwise than the rest. Owned by that thread; keeps no object
@@ -27,12 +28,8 @@ final class ObjectModes {
       return;
     }
     if (size == objects.length) {
-      WeakReference<?>[] o = new WeakReference<?>[size << 1];
-      Mode[] m = new Mode[size << 1];
-      System.arraycopy(objects, 0, o, 0, size);
-      System.arraycopy(modes, 0, m, 0, size);
-      objects = o;
-      modes = m;
+      modes = Arrays.copyOf(modes, size << 1);
+      objects = Arrays.copyOf(objects, size << 1);
     }
     objects[size] = new WeakReference<>(object);
     modes[size++] = mode;

@@ -17,6 +17,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.reflect.Field;
+import java.util.Arrays;
 
 /**
  * Gives threads, objects, sync objects and sites the numbers that a trace names them by, and
@@ -80,12 +81,8 @@ final class RecordedNames {
       return 0;
     }
     if (number >= sites.length) {
-      Site[] s = new Site[Math.max(number + 1, sites.length << 1)];
-      int[] n = new int[s.length];
-      System.arraycopy(sites, 0, s, 0, sites.length);
-      System.arraycopy(siteNumbers, 0, n, 0, siteNumbers.length);
-      sites = s;
-      siteNumbers = n;
+      siteNumbers = Arrays.copyOf(siteNumbers, Math.max(number + 1, sites.length << 1));
+      sites = Arrays.copyOf(sites, siteNumbers.length);
     }
     if (sites[number] != site) { // new, or the number of a class that is gone, given again
       sites[number] = site;

@@ -2,7 +2,7 @@ package dev.redflag.instrument.schedule;
 
 import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.runtime.detector.Unobserved;
-import java.util.List;
+import dev.redflag.runtime.thread.Prefixes;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
@@ -17,8 +17,9 @@ public final class JdkVisibility {
   /** The result for a call whose visibility depends on the class of its receiver. */
   static final int BY_RECEIVER = -1;
 
-  private static final List<String> JDK =
-      List.of("java/", "javax/", "jdk/", "sun/", "com/sun/", "org/w3c/", "org/xml/", "org/ietf/");
+  private static final Prefixes JDK =
+      Prefixes.of(
+          "java/", "javax/", "jdk/", "sun/", "com/sun/", "org/w3c/", "org/xml/", "org/ietf/");
 
   private static final String VALUES =
       "String|Boolean|Byte|Character|Short|Integer|Long|Float|Double|StringBuilder";
@@ -65,12 +66,7 @@ public final class JdkVisibility {
   }
 
   static boolean isJdk(String internalName) {
-    for (String prefix : JDK) {
-      if (internalName.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
+    return JDK.match(internalName);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.detector;
 
+import dev.redflag.runtime.thread.Prefixes;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -7,25 +8,20 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Loggers {
-  private static final String[] PACKAGES = {
-    "org.slf4j.",
-    "ch.qos.logback.",
-    "org.apache.logging.log4j.",
-    "org.apache.log4j.",
-    "org.apache.commons.logging.",
-    "org.jboss.logging.",
-    "org.jboss.logmanager."
-  };
+  private static final Prefixes PACKAGES =
+      Prefixes.of(
+          "org.slf4j.",
+          "ch.qos.logback.",
+          "org.apache.logging.log4j.",
+          "org.apache.log4j.",
+          "org.apache.commons.logging.",
+          "org.jboss.logging.",
+          "org.jboss.logmanager.");
 
   private Loggers() {}
 
   /** Returns whether a class belongs to a logging framework. */
   public static boolean contains(String className) {
-    for (String prefix : PACKAGES) {
-      if (className.startsWith(prefix)) {
-        return true;
-      }
-    }
-    return false;
+    return PACKAGES.match(className);
   }
 }

@@ -35,10 +35,7 @@ public final class FieldContent {
    * class.
    */
   public static boolean isSet(FieldRecord field, Class<?> declaring, Object holder) {
-    long offset =
-        field.isStatic()
-            ? StaticOffsets.of(declaring, field.name())
-            : Memory.offset(declaring, field.name());
+    long offset = offsetOf(field, declaring);
     return switch (field.descriptor().charAt(0)) {
       case 'Z', 'B' -> Memory.U.getByte(holder, offset) != 0;
       case 'C', 'S' -> Memory.U.getShort(holder, offset) != 0;

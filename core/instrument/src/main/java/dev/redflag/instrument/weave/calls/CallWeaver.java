@@ -106,6 +106,7 @@ final class CallWeaver {
   }
 
   private static void cloning(Body body, MethodInsnNode insn) {
+    boolean special = insn.getOpcode() == INVOKESPECIAL;
     if (insn.owner.startsWith("[")) {
       int site = body.isChecked() ? body.callSite() : 0;
       if (site != 0) { //                       array
@@ -114,23 +115,15 @@ final class CallWeaver {
             .push(site)
             .call(Hooks.READ_WHOLE_ARRAY); //   array
       }
-    } else if (insn.getOpcode() == INVOKESPECIAL && ClassShape.isJdk(insn.owner)) {
-      // super.clone(): a superclass of the program is woven itself
+    } else if (insn.getOpcode() == INVOKEVIRTUAL || (special && ClassShape.isJdk(insn.owner))) {
+      // It may be the method of a superclass in the JDK. One of the program is woven itself.
       int site = body.isChecked() ? body.callSite() : 0;
       Emitter.before(body.code, insn).op(DUP); //  original original
-      //   invokespecial clone                     original clone
+      // invoke… clone                     original clone
       Emitter.after(body.code, insn)
           .op(DUP_X1) //                           clone original clone
           .push(site)
-          .call(Hooks.CLONED); //                  clone
-    } else if (insn.getOpcode() == INVOKEVIRTUAL) { // may be that of a superclass in the JDK
-      int site = body.isChecked() ? body.callSite() : 0;
-      Emitter.before(body.code, insn).op(DUP); //  original original
-      //   invokevirtual clone                     original clone
-      Emitter.after(body.code, insn)
-          .op(DUP_X1) //                           clone original clone
-          .push(site)
-          .call(Hooks.CLONED_BY_CALL); //          clone
+          .call(special ? Hooks.CLONED : Hooks.CLONED_BY_CALL); //          clone
     }
   }
 }

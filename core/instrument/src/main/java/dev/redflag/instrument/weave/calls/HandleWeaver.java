@@ -9,10 +9,10 @@ import static org.objectweb.asm.Opcodes.I2L;
 import static org.objectweb.asm.Opcodes.ICONST_1;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
-import static org.objectweb.asm.Opcodes.ISTORE;
 import static org.objectweb.asm.Opcodes.LCONST_0;
 
 import dev.redflag.instrument.config.UnsafeModes;
+import dev.redflag.instrument.weave.emit.Arguments;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
@@ -34,10 +34,7 @@ final class HandleWeaver {
   private final int mode;
   private final Type[] arguments;
 
-  /** The local variable of each argument. */
-  private final int[] locals;
-
-  /** The local variable of the handle, behind those. */
+  /** The local variable of the handle, behind the arguments. */
   private final int handle;
 
   private final int coordinates;
@@ -54,13 +51,7 @@ final class HandleWeaver {
             : mode | AccessModes.UNCHECKED;
     this.coordinates = coordinates;
     this.arguments = Type.getArgumentTypes(insn.desc);
-    this.locals = new int[arguments.length];
-    int local = body.locals.firstFree();
-    for (int i = arguments.length - 1; i >= 0; i--) {
-      locals[i] = local;
-      local += arguments[i].getSize();
-    }
-    this.handle = local;
+    this.handle = body.locals.firstFree() + Arguments.sizeOf(insn.desc);
     this.site = body.site(insn.owner, insn.name, insn.desc);
   }
 
@@ -146,15 +137,12 @@ final class HandleWeaver {
 
   private void weave() {
     Emitter before = Emitter.before(body.code, insn); //  handle a b
-    for (int i = arguments.length - 1; i >= 0; i--) {
-      before.local(arguments[i].getOpcode(ISTORE), locals[i]);
-    }
+    Arguments.store(before, arguments, body.locals.firstFree());
     before.op(DUP).local(ASTORE, handle); //              handle
     coordinates(before); //                               handle handle target index mode site
     before.call(Hooks.BEFORE_HANDLE); //                  handle
-    for (int i = 0; i < arguments.length; i++) {
-      before.local(arguments[i].getOpcode(ILOAD), locals[i]);
-    } //                                                  handle a b
+    Arguments.load(
+        before, arguments, handle); //                                                  handle a b
     //   invokevirtual                                    [result]
     Emitter after = Emitter.after(body.code, insn);
     wrote(after); //                                      [result] wrote
@@ -166,12 +154,12 @@ final class HandleWeaver {
   private void coordinates(Emitter emitter) {
     emitter.local(ALOAD, handle);
     if (coordinates > 0 && isReference(arguments[0])) {
-      emitter.local(ALOAD, locals[0]);
+      emitter.local(ALOAD, Arguments.localOf(0, arguments, handle));
     } else {
       emitter.op(ACONST_NULL);
     }
     if (coordinates > 1 && isIntegral(arguments[1])) {
-      emitter.local(arguments[1].getOpcode(ILOAD), locals[1]);
+      emitter.local(arguments[1].getOpcode(ILOAD), Arguments.localOf(1, arguments, handle));
       if (arguments[1].getSort() != Type.LONG) {
         emitter.op(I2L);
       }
@@ -195,7 +183,9 @@ final class HandleWeaver {
       return;
     }
     after.op(result.getSize() == 2 ? DUP2 : DUP); //      result result
-    after.local(result.getOpcode(ILOAD), locals[coordinates]); // result result expected
+    after.local(
+        result.getOpcode(ILOAD),
+        Arguments.localOf(coordinates, arguments, handle)); // result result expected
     after.call(exchanged); //                             result wrote
   }
 

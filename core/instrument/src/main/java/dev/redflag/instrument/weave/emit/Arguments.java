@@ -31,4 +31,18 @@ public final class Arguments {
       emitter.local(argument.getOpcode(Opcodes.ILOAD), local);
     }
   }
+
+  /** Returns the local of a stored argument; {@code end} is the result of {@link #store}. */
+  public static int localOf(int argument, Type[] arguments, int end) {
+    int local = end;
+    for (int i = 0; i <= argument; i++) {
+      local -= arguments[i].getSize();
+    }
+    return local;
+  }
+
+  /** Returns the number of locals that the arguments of a call take, without its receiver. */
+  public static int sizeOf(String descriptor) {
+    return (Type.getArgumentsAndReturnSizes(descriptor) >> 2) - 1;
+  }
 }

@@ -174,11 +174,7 @@ final class ArgumentWeaver {
   }
 
   private int localOf(int argument) {
-    int local = end;
-    for (int i = 0; i <= argument; i++) {
-      local -= arguments[i].getSize();
-    }
-    return local;
+    return Arguments.localOf(argument, arguments, end);
   }
 
   /** Whether the call's effect on its arguments depends on the class of its receiver. */

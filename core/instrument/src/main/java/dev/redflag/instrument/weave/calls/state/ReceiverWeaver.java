@@ -28,10 +28,7 @@ final class ReceiverWeaver {
       weaveIndexed(body, before, call, arguments);
       return;
     }
-    int slots = 0;
-    for (Type argument : arguments) {
-      slots += argument.getSize();
-    }
+    int slots = Arguments.sizeOf(call.insn().desc);
     if (slots > 2) {
       int end = Arguments.store(before, arguments, body.locals.firstFree()); // receiver
       StateCall.emitAccess(body, before.op(DUP), call.number(), call.site()); // receiver
