@@ -44,30 +44,6 @@ public record RunReport(
     List<SitePairName> othersProved,
     List<String> hot) {
 
-  /**
-   * Returns this report with the seen sites that were hot, and the further pairs that were proved.
-   */
-  public RunReport with(List<SitePairName> provedPairs, List<String> hotSites) {
-    return new RunReport(
-        run,
-        program,
-        version,
-        kind,
-        first,
-        second,
-        ended,
-        status,
-        totalMillis,
-        waitedMillis,
-        lateMillis,
-        waits,
-        proved,
-        seen,
-        findings,
-        provedPairs,
-        hotSites);
-  }
-
   /** What a run does. */
   public enum Kind {
     CHASE,

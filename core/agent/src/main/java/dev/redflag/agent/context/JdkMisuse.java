@@ -4,7 +4,6 @@ import dev.redflag.agent.context.JdkPath.Cause;
 import dev.redflag.agent.context.MisusedObjects.Evidence;
 import dev.redflag.agent.context.MisusedObjects.Misused;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.Finding.Confidence;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
@@ -73,12 +72,12 @@ final class JdkMisuse {
         return ofJdk(finding, evidence.module());
       }
       if (!isOnJdkObject(race, evidence, paths)) {
-        return certain ? finding : suspected(finding);
+        return certain ? finding : finding.suspected(DOUBT);
       }
       object = objects.add(evidence);
     }
     Finding onObject = onObject(finding, object, evidence.module());
-    return certain ? onObject : suspected(onObject);
+    return certain ? onObject : onObject.suspected(DOUBT);
   }
 
   /**
@@ -223,25 +222,5 @@ final class JdkMisuse {
         null,
         null,
         a.context());
-  }
-
-  private static Finding suspected(Finding f) {
-    return new Finding(
-        f.id(),
-        f.variable(),
-        f.kind(),
-        f.index(),
-        Confidence.SUSPECTED,
-        f.level(),
-        f.accuracy(),
-        f.raceClass(),
-        f.reason(),
-        f.rank(),
-        f.count(),
-        f.suppression(),
-        f.caught(),
-        f.current(),
-        f.earlier(),
-        f.context().withDoubt(DOUBT));
   }
 }

@@ -142,23 +142,12 @@ public record Finding(
 
   /** Returns this finding with another confidence, at the most accurate level. */
   public Finding withConfidence(Confidence newConfidence) {
-    return new Finding(
-        id,
-        variable,
-        kind,
-        index,
-        newConfidence,
-        0,
-        null,
-        raceClass,
-        reason,
-        rank,
-        count,
-        suppression,
-        caught,
-        current,
-        earlier,
-        context);
+    return with(newConfidence, 0, null, current, earlier, context);
+  }
+
+  /** Returns this finding as a suspicion, with the sentence that says why it is not certain. */
+  public Finding suspected(String doubt) {
+    return with(Confidence.SUSPECTED, level, accuracy, current, earlier, context.withDoubt(doubt));
   }
 
   public Finding withCount(long newCount) {
@@ -186,14 +175,13 @@ public record Finding(
         context);
   }
 
-  /** Returns this finding with another context. */
-  public Finding withContext(FindingContext newContext) {
-    return withContext(newContext, current.context(), earlier.context());
-  }
-
-  /** Returns this finding with other contexts for itself and its two accesses. */
-  public Finding withContext(
-      FindingContext newContext, AccessContext ofCurrent, AccessContext ofEarlier) {
+  private Finding with(
+      Confidence confidence,
+      int level,
+      String accuracy,
+      FindingAccess current,
+      FindingAccess earlier,
+      FindingContext context) {
     return new Finding(
         id,
         variable,
@@ -208,6 +196,23 @@ public record Finding(
         count,
         suppression,
         caught,
+        current,
+        earlier,
+        context);
+  }
+
+  /** Returns this finding with another context. */
+  public Finding withContext(FindingContext newContext) {
+    return withContext(newContext, current.context(), earlier.context());
+  }
+
+  /** Returns this finding with other contexts for itself and its two accesses. */
+  public Finding withContext(
+      FindingContext newContext, AccessContext ofCurrent, AccessContext ofEarlier) {
+    return with(
+        confidence,
+        level,
+        accuracy,
         current.withContext(ofCurrent),
         earlier.withContext(ofEarlier),
         newContext);

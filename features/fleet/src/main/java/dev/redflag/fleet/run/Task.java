@@ -56,7 +56,7 @@ final class Task {
       return observe(launcher, command, observe);
     }
     int status = launcher.runUnchecked(command);
-    report = plainReport(Kind.IDLE, status, List.of());
+    report = plainReport(Kind.IDLE, status, List.of(), List.of());
     return status;
   }
 
@@ -86,8 +86,11 @@ final class Task {
             Set<String> sites = readSeenSites(seen);
             sites.removeAll(observe.seen());
             report =
-                plainReport(Kind.OBSERVE, result.status(), List.copyOf(sites))
-                    .with(List.of(), List.copyOf(readSeenSites(hot)));
+                plainReport(
+                    Kind.OBSERVE,
+                    result.status(),
+                    List.copyOf(sites),
+                    List.copyOf(readSeenSites(hot)));
           });
     } catch (PairsFileException e) {
       throw new IllegalStateException(e); // This method wrote the file itself.
@@ -121,7 +124,7 @@ final class Task {
     }
   }
 
-  private RunReport plainReport(Kind kind, int status, List<String> seen) {
+  private RunReport plainReport(Kind kind, int status, List<String> seen, List<String> hot) {
     return new RunReport(
         assignment.run(),
         version.program(),
@@ -139,7 +142,7 @@ final class Task {
         seen,
         Map.of(),
         List.of(),
-        List.of());
+        hot);
   }
 
   private RunReport pairReport(Assignment.Chase chase, Launcher.Result result) throws IOException {

@@ -67,6 +67,10 @@ abstract class StoreContract {
   }
 
   static RunReport saw(String run, Version version, String... sites) {
+    return saw(run, version, List.of(), sites);
+  }
+
+  static RunReport saw(String run, Version version, List<String> hot, String... sites) {
     RunReport plain = report(run, version, Kind.OBSERVE);
     return new RunReport(
         plain.run(),
@@ -85,7 +89,7 @@ abstract class StoreContract {
         List.of(sites),
         Map.of(),
         List.of(),
-        List.of());
+        hot);
   }
 
   static RunReport chased(Assignment.Chase chase, Version version, boolean proved) {
@@ -189,8 +193,9 @@ abstract class StoreContract {
     try (Store store = open()) {
       store.addStaticPairs(ONE, pairs(TAKE, WRITE, READ), Map.of(), 1);
       for (int i = 0; i < Policy.FIRST_OBSERVATIONS; i++) {
-        RunReport saw = saw(store.assign(ONE, 2).run(), ONE, TAKE, WRITE, READ);
-        store.report(saw.with(List.of(), List.of(WRITE, READ)));
+        RunReport saw =
+            saw(store.assign(ONE, 2).run(), ONE, List.of(WRITE, READ), TAKE, WRITE, READ);
+        store.report(saw);
       }
       for (int i = 0; i < Policy.CHASES_BETWEEN; i++) {
         Assignment.Chase chase = (Assignment.Chase) store.assign(ONE, 3 + i);
@@ -209,8 +214,9 @@ abstract class StoreContract {
     try (Store store = open()) {
       store.addStaticPairs(ONE, new Pairs("shop.Main", groups), Map.of(), 1);
       for (int i = 0; i < Policy.FIRST_OBSERVATIONS; i++) {
-        RunReport saw = saw(store.assign(ONE, 2).run(), ONE, WRITE, READ, other);
-        store.report(saw.with(List.of(), List.of(WRITE, READ)));
+        RunReport saw =
+            saw(store.assign(ONE, 2).run(), ONE, List.of(WRITE, READ), WRITE, READ, other);
+        store.report(saw);
       }
       List<Integer> sizes = new ArrayList<>();
       for (int i = 0; i < 4 * Policy.FOCUSED_TRIES; i++) {

@@ -127,7 +127,8 @@ public final class ProgramExplorer implements SearchListener {
             seed,
             false,
             Limits.Earlier.NONE,
-            Set.of()),
+            Set.of(),
+            null),
         limits -> search(program, limits, () -> startWorker(program, arguments, input, true)),
         () -> startWorker(program, arguments, input, false));
     if (showsProgress) {

@@ -50,19 +50,6 @@ public record Limits(
     public static final Earlier NONE = new Earlier(0, Set.of(), false);
   }
 
-  /** Creates the limits of a search that runs all its schedules in one JVM. */
-  public Limits(
-      int schedules,
-      boolean exact,
-      int extraSchedules,
-      long millis,
-      long seed,
-      boolean inSuite,
-      Earlier earlier,
-      Set<String> stillAlive) {
-    this(schedules, exact, extraSchedules, millis, seed, inSuite, earlier, stillAlive, null);
-  }
-
   /** Returns the time for checking and shrinking failures. A program's limit also bounds that. */
   long analysisMillis(boolean isProgram) {
     return (isProgram && millis > 0)
@@ -101,6 +88,6 @@ public record Limits(
     Earlier found =
         new Earlier(earlier.searches + 1, ids, failures.stream().anyMatch(Failure::isOnlyLate));
     return new Limits(
-        (int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, found, stillAlive);
+        (int) left, exact, extraSchedules, time, Dice.mix(seed), inSuite, found, stillAlive, null);
   }
 }

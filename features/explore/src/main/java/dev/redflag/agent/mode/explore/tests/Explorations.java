@@ -260,6 +260,7 @@ final class Explorations {
         results.seed(),
         inSuite,
         Limits.Earlier.NONE,
-        stillAlive);
+        stillAlive,
+        null);
   }
 }

@@ -263,7 +263,8 @@ public final class Investigation {
               limits.seed(),
               limits.inSuite(),
               Limits.Earlier.NONE,
-              limits.stillAlive());
+              limits.stillAlive(),
+              null);
       SearchResult result = worker.search(test.target(), once).search();
       return result.suspect() == null && result.test().isExplored();
     }

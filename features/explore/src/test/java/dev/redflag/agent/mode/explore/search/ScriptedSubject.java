@@ -49,7 +49,7 @@ public final class ScriptedSubject implements Subject {
   }
 
   public static Limits limits(int schedules, boolean exact, long millis) {
-    return new Limits(schedules, exact, 0, millis, 1, true, Limits.Earlier.NONE, Set.of());
+    return new Limits(schedules, exact, 0, millis, 1, true, Limits.Earlier.NONE, Set.of(), null);
   }
 
   public static Ending thrown(String message) {
