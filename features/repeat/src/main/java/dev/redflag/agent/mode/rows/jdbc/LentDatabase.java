@@ -115,6 +115,12 @@ final class LentDatabase {
     return result;
   }
 
+  /** Runs queries whose failure stops the rehearsal, so that its first savepoint is enough. */
+  synchronized <T> T inspect(SqlSupplier<T> queries) throws SQLException {
+    requireUsable();
+    return queries.get();
+  }
+
   synchronized Reach reachOf(Sql sql) throws SQLException {
     if (catalog == null) {
       catalog = execute(() -> Catalog.read(connection, dialect));

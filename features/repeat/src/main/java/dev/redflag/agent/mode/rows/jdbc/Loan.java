@@ -157,7 +157,7 @@ public final class Loan {
   <T> T inspect(LentDatabase database, SqlSupplier<T> queries) throws SQLException {
     check();
     try {
-      return Objects.requireNonNull(Hidden.call(() -> database.execute(queries)));
+      return Objects.requireNonNull(Hidden.call(() -> database.inspect(queries)));
     } catch (TableImage.TooLarge e) {
       throw stop(String.valueOf(e.getMessage()));
     } catch (SQLException e) {

@@ -18,13 +18,12 @@ final class ProgramStatements {
       Pattern.compile(
           "org\\.(hibernate\\.tool|eclipse\\.persistence\\.tools\\.schemaframework)\\..*");
 
-  /** A query with none of these words needs no closer look. */
+  /** A query with none of these words changes nothing, even if it is not recognized. */
   private static final Pattern PLAIN_QUERY =
       Sql.keywords("\\s*select\\b(?!.*?(;|\\b(insert|update|delete|merge)\\s))");
 
   private static final Pattern OTHER_WRITE =
       Sql.keywords("^\\W*(call|exec|insert|update|delete|merge|with|copy|load|truncate)");
-  static final Pattern SEQUENCE = Sql.keywords("\\bnext(_?val\\b|\\s+value\\b)");
 
   final OpenTransactions transactions = new OpenTransactions();
 
@@ -46,9 +45,9 @@ final class ProgramStatements {
   /** Returns a statement, unless it is certain that it changes nothing. */
   static Optional<Sql> changeOf(@Nullable String text) {
     return Optional.ofNullable(text)
-        .filter(given -> !PLAIN_QUERY.matcher(given).lookingAt())
         .map(Sql::of)
-        .filter(sql -> sql.writes() || sql.kind() == Sql.Kind.OTHER);
+        .filter(sql -> sql.writes() || sql.kind() == Sql.Kind.OTHER)
+        .filter(sql -> !PLAIN_QUERY.matcher(sql.text()).lookingAt());
   }
 
   /** Returns true if a call of a statement or a connection may change the database. */
@@ -119,7 +118,7 @@ final class ProgramStatements {
   }
 
   private void noteSequence(String text) {
-    hasUsedSequence = hasUsedSequence || SEQUENCE.matcher(text).find();
+    hasUsedSequence = hasUsedSequence || Sql.of(text).usesSequence();
   }
 
   /** Returns the connection of a statement, or null if it is closed. */

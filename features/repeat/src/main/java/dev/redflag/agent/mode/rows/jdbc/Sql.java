@@ -1,6 +1,9 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,9 +12,17 @@ import java.util.regex.Pattern;
  * text, but read from the database. A statement that is not recognized is never executed.
  *
  * @param bare the text without comments and string literals
+ * @param shape the text without any value, which is equal for all iterations of a loop
  * @param table the table that it writes, as the statement spells it; otherwise empty
  */
-record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
+record Sql(
+    String text,
+    Quoting quoting,
+    String bare,
+    String shape,
+    Kind kind,
+    String table,
+    boolean usesSequence) {
   enum Kind {
     READ,
     /** A query for the next value of a sequence, or for another value that is in no table. */
@@ -47,6 +58,7 @@ record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
               + "|(?<![bc])lock\\w*\\s*\\(|\\b(upd|hold|x)lock\\b");
   private static final Pattern UPDATES = keywords("\\bon\\s+(conflict|duplicate)\\b");
   private static final Pattern FROM_TABLE = keywords("\\bfrom\\s+(?!dual\\b)");
+  private static final Pattern SEQUENCE = keywords("\\bnext(_?val\\b|\\s+value\\b)");
   private static final Pattern SETTING = keywords("^(set\\b|$)");
 
   /** A second statement, text that may hide one, or a query that creates a table or a file. */
@@ -59,6 +71,13 @@ record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
 
   private static final Pattern SOURCE_QUERY = keywords("\\binsert\\b.*?\\b(select\\b.*)");
 
+  private static final int MAX_PARSED_CHARACTERS = 1_000_000;
+
+  /** A text passes the hooks of its pool and of its driver at each use, but is parsed once. */
+  private static final Map<String, Sql> PARSED = new ConcurrentHashMap<>();
+
+  private static final AtomicInteger PARSED_CHARACTERS = new AtomicInteger();
+
   static Pattern keywords(String expression) {
     return Pattern.compile(expression, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
   }
@@ -67,7 +86,21 @@ record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
     return of(text, Quoting.STANDARD);
   }
 
+  /** Returns the statement with this text. The hooks are off. */
   static Sql of(String text, Quoting quoting) {
+    Sql sql = PARSED.get(text);
+    if (sql == null || !sql.quoting.equals(quoting)) {
+      sql = parse(text, quoting);
+      if (PARSED_CHARACTERS.addAndGet(text.length()) > MAX_PARSED_CHARACTERS) {
+        PARSED_CHARACTERS.set(0);
+        PARSED.clear();
+      }
+      PARSED.put(text, sql);
+    }
+    return sql;
+  }
+
+  private static Sql parse(String text, Quoting quoting) {
     String bare = quoting.replaceStrings(text, string -> "?").strip();
     Matcher write = WRITE.matcher(bare);
     boolean isQuery = QUERY.matcher(bare).find();
@@ -79,7 +112,8 @@ record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
       kind = kindOfWrite(write, bare);
       table = write.group(4);
       if (write.find()) {
-        return new Sql(text, quoting, bare, Kind.OTHER, "");
+        kind = Kind.OTHER;
+        table = "";
       }
     } else if (!isQuery) {
       kind = SETTING.matcher(bare).find() ? Kind.SETTING : Kind.OTHER;
@@ -88,7 +122,8 @@ record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
     } else {
       kind = FROM_TABLE.matcher(bare).find() ? Kind.READ : Kind.VALUE;
     }
-    return new Sql(text, quoting, bare, kind, table);
+    String shape = NUMBER.matcher(bare).replaceAll("?");
+    return new Sql(text, quoting, bare, shape, kind, table, SEQUENCE.matcher(bare).find());
   }
 
   private static Kind kindOfWrite(Matcher write, String bare) {
@@ -98,11 +133,6 @@ record Sql(String text, Quoting quoting, String bare, Kind kind, String table) {
     return (write.group(1).equalsIgnoreCase("insert") && !UPDATES.matcher(bare).find())
         ? Kind.INSERT
         : Kind.UPSERT;
-  }
-
-  /** Returns the text without any value. It is equal for all iterations of a loop. */
-  String shape() {
-    return NUMBER.matcher(bare).replaceAll("?");
   }
 
   boolean inserts() {

@@ -118,8 +118,7 @@ final class Transaction {
     } catch (SQLException e) {
       throw loan.stop("the database refused to show its triggers and functions");
     }
-    loan.hasUsedSequence =
-        loan.hasUsedSequence || ProgramStatements.SEQUENCE.matcher(sql.bare()).find();
+    loan.hasUsedSequence = loan.hasUsedSequence || sql.usesSequence();
     String obstacle = reach.obstacle();
     if (obstacle != null) {
       throw loan.stop(obstacle);

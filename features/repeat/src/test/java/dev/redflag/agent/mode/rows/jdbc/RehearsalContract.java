@@ -208,6 +208,25 @@ abstract class RehearsalContract extends RehearsalHarness {
   }
 
   @Test
+  void aTableThatCannotBeReadLeavesTheTransactionOfTheTestUsable() throws SQLException {
+    try (Connection test = connect()) {
+      test.setAutoCommit(false);
+      gate.intercept(test, "createStatement()Ljava/sql/Statement;", new Object[0]);
+      write(test, "insert into guest (name) values ('of the test')");
+      Operation misspelled =
+          c -> {
+            like(c);
+            write(c, "delete from absent");
+          };
+
+      assertNamed(rehearse(misspelled), Rehearsal.Extent.STOPPED, "refused to show a table");
+      assertThat(read(test, "select count(*) from guest")).isEqualTo(1);
+      assertThat(read(test, "select likes from club")).isZero();
+      test.rollback();
+    }
+  }
+
+  @Test
   void aCallThatDoesNotWriteRunsOnce() throws SQLException {
     AtomicInteger calls = new AtomicInteger();
     assertThat(rehearse(c -> calls.addAndGet(read(c, "select count(*) from club"))).extent())

@@ -9,6 +9,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SqlTest {
+  @Test
+  void aTextIsParsedAgainOnlyForAnotherQuoting() {
+    String text = "select \"a\" from club";
+    Sql standard = Sql.of(text);
+
+    assertThat(Sql.of(text)).isSameAs(standard);
+    assertThat(Sql.of(text, Quoting.ofMySql("")).bare()).isEqualTo("select ? from club");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
