@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.postgresql.PGConnection;
@@ -159,6 +160,18 @@ public class Depot {
               }
             })
         .join();
+  }
+
+  public static void logInTask() throws Exception {
+    FutureTask<Integer> task =
+        new FutureTask<>(
+            () -> {
+              try (Connection connection = open()) {
+                return connection.prepareStatement("insert into trail values (3)").executeUpdate();
+              }
+            });
+    CompletableFuture.runAsync(task);
+    task.get();
   }
 
   /** Its code does not show that the library uses a database. */

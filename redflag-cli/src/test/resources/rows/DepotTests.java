@@ -92,6 +92,8 @@ public class DepotTests {
 
     @Test
     void writesOutOfSight() throws Exception {
+      Depot.logInTask();
+      assertValue(1, "select count(*) from trail");
       Depot.takeInTask();
       Depot.takeThrough(() -> execute("update stock set n = n - 1"));
       FutureTask<Object> task =

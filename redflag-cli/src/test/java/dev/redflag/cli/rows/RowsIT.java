@@ -166,6 +166,7 @@ class RowsIT {
         .containsOnly(
             Map.entry("depot.Depot$LazyPool.tryToTake", "its rehearsed call changes no row"),
             Map.entry("depot.Depot$OwnPool.tryToTake", "its rehearsed call changes no row"),
+            Map.entry("depot.Depot.logInTask", "it uses the database in another thread"),
             Map.entry("depot.Depot.takeInTask", "it uses the database in another thread"),
             Map.entry(
                 "depot.Depot.takeThrough",

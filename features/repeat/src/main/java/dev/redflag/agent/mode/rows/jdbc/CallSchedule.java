@@ -23,6 +23,8 @@ final class CallSchedule {
   private static final int IDLE_SAMPLES = 1_000;
   private static final int TOTAL_SAMPLES = 6_000;
 
+  static final String TOO_LONG = "a call blocked or ran too long";
+
   private final Loan loan;
   private final boolean hasTimeLimits;
 
@@ -105,7 +107,7 @@ final class CallSchedule {
       quietSamples++;
       totalSamples++;
       if (hasTimeLimits && (idleSamples > IDLE_SAMPLES || totalSamples > TOTAL_SAMPLES)) {
-        throw cancel("a call blocked or ran too long");
+        throw cancel((waits && !isInStatement) ? loan.reasonForWait() : TOO_LONG);
       } else if (mayPreempt
           && !isInStatement
           && (blockedSamples > BLOCKED_SAMPLES || quietSamples > SPINNING_SAMPLES)) {

@@ -215,8 +215,10 @@ public final class JdbcGate {
     }
     hasSeenConnection = true;
     String text = (arguments.length > 0 && arguments[0] instanceof String sql) ? sql : null;
-    if (rehearsers.includeCurrentThread() && !(receiver instanceof Connection)) {
-      admitOfTask(text, current);
+    if (rehearsers.includeCurrentThread()
+        && !(receiver instanceof Connection)
+        && !isAllowedInTask(text)) {
+      throw refuseTask(current);
     }
     boolean mayChange =
         isOwnInterface(receiver)
@@ -229,6 +231,10 @@ public final class JdbcGate {
         loan != null && (mayChange || isLent(loan, receiver));
         loan = current) {
       runningWrites.remove();
+      if (rehearsers.includeCurrentThread() && method.matches("prepare.*|createStatement")) {
+        throw refuseTask(loan); // It could not execute the statement, and its call may wait for it.
+      }
+      loan.hasHeldThread = true;
       awaitEnd(loan);
       runningWrites.add(method);
     }
@@ -243,13 +249,15 @@ public final class JdbcGate {
   }
 
   /** Even a query may write, so a task may only open and check connections, as a pool does. */
-  private static void admitOfTask(@Nullable String text, @Nullable Loan loan) throws SQLException {
-    if ((text != null && CONNECTION_CHECK.matcher(text).matches()) || isInsideDriver()) {
-      return;
-    } else if (loan != null) {
+  private static boolean isAllowedInTask(@Nullable String text) {
+    return (text != null && CONNECTION_CHECK.matcher(text).matches()) || isInsideDriver();
+  }
+
+  private static SQLException refuseTask(@Nullable Loan loan) {
+    if (loan != null) {
       loan.hasRefusedTask = true;
     }
-    throw new SQLException(
+    return new SQLException(
         "Redflag has refused a statement of a task that a rehearsed call started");
   }
 

@@ -33,6 +33,9 @@ public final class Loan {
   /** Whether a task that a call has started was refused a statement. */
   volatile boolean hasRefusedTask;
 
+  /** Whether another thread waits for the end of the rehearsal, to use the database. */
+  volatile boolean hasHeldThread;
+
   volatile boolean hasUsedSequence;
 
   /**
@@ -164,6 +167,16 @@ public final class Loan {
       throw stop(
           "the database refused to show a table that it uses (SQLSTATE " + e.getSQLState() + ")");
     }
+  }
+
+  /** Returns why a call has waited too long outside a statement, as a clause. */
+  String reasonForWait() {
+    if (hasRefusedTask) {
+      return "a call kept waiting after its task was refused a statement";
+    }
+    return hasHeldThread
+        ? "a call kept waiting while another thread's use of the database was held back"
+        : CallSchedule.TOO_LONG;
   }
 
   /** Returns why the rehearsal was stopped, as a clause, or null if it was not. */

@@ -117,6 +117,23 @@ class H2RehearsalTest extends RehearsalContract {
   }
 
   @Test
+  @Tag("full")
+  void aCallThatWaitsForTheCommitOfAnUnrelatedThreadIsNamedWithThatReason() throws Exception {
+    try (Connection other = connect()) {
+      FutureTask<Object> commit =
+          new FutureTask<>(() -> gate.intercept(other, "commit()V", new Object[0]));
+      Operation waits =
+          c -> {
+            new Thread(commit).start();
+            commit.get();
+          };
+
+      assertNamed(rehearseEach(waits), Rehearsal.Extent.STOPPED, "was held back");
+      commit.get();
+    }
+  }
+
+  @Test
   void anotherThreadCannotCommitUntilTheRehearsalHasEnded() throws Exception {
     try (Connection shared = connect()) {
       FutureTask<Object> commit =
