@@ -53,11 +53,16 @@ class SpringRowsIT {
             .failed();
     assertThat(log)
         .contains(
-            "Tests run: 17, Failures: 0, Errors: 0, Skipped: 0", "rehearsed 19 writing methods.\n")
+            "Tests run: 17, Failures: 0, Errors: 0, Skipped: 0", "rehearsed 15 writing methods.")
         .contains("released before the transaction commits", "schema was generated")
         .doesNotContain("REAL MAIL");
     assertThat(clubs.findings(Maven.REPORT, "project")).isEmpty();
     JsonObject report = JsonParser.parseString(clubs.read(Maven.REPORT)).getAsJsonObject();
+    assertThat(report.getAsJsonObject("rehearsals").getAsJsonArray("notRehearsed"))
+        .map(JsonElement::getAsJsonObject)
+        .allMatch(method -> method.get("reason").getAsString().startsWith("it reads nothing"))
+        .extracting(method -> method.get("name").getAsString().replace("com.acme.ClubService.", ""))
+        .containsExactlyInAnyOrder("openClub", "openPurse", "addSeat", "vote");
     assertThat(report.getAsJsonArray("candidates"))
         .map(JsonElement::getAsJsonObject)
         .filteredOn(candidate -> !candidate.get("provedBy").isJsonNull())

@@ -39,6 +39,8 @@ class RowsIT {
       "org.junit.platform.console.ConsoleLauncher execute --disable-ansi-colors -c office.DeskTests$";
 
   private static final String DEPOT = JUPITER.replace("office.Desk", "depot.Depot");
+  private static final String WITHOUT_CHECK =
+      "it reads nothing before it writes or locks, which leaves no overlap to compare";
 
   @TempDir static Path classes;
   @TempDir Path directory;
@@ -112,7 +114,11 @@ class RowsIT {
     Outcome outcome = run("--rows --fail-on project", JUPITER + "Harmless");
     assertStatus(outcome, 0);
     assertThat(outcome.stdout()).contains("2 tests successful").doesNotContain("REAL MAIL");
-    assertThat(outcome.stderr()).contains("rehearsed 2 writing methods.\n");
+    assertThat(outcome.stderr()).contains("rehearsed 0 writing methods.");
+    assertThat(notRehearsed())
+        .containsOnly(
+            Map.entry("office.Desk.issueAndMail", WITHOUT_CHECK),
+            Map.entry("office.Desk.issueAndAudit", WITHOUT_CHECK));
   }
 
   @ParameterizedTest
@@ -161,9 +167,11 @@ class RowsIT {
     assertThat(outcome.stdout()).contains("6 tests successful");
     assertThat(outcome.stderr())
         .doesNotContain("RACE ON ROWS")
-        .contains("rehearsed 4 writing methods.");
+        .contains("rehearsed 2 writing methods.");
     assertThat(notRehearsed())
         .containsOnly(
+            Map.entry("depot.Depot$Audited.pay", WITHOUT_CHECK),
+            Map.entry("depot.Depot.ship", WITHOUT_CHECK),
             Map.entry("depot.Depot$LazyPool.tryToTake", "its rehearsed call changes no row"),
             Map.entry("depot.Depot$OwnPool.tryToTake", "its rehearsed call changes no row"),
             Map.entry("depot.Depot.logInTask", "it uses the database in another thread"),

@@ -63,10 +63,6 @@ public final class RehearsalLog {
         + shown;
   }
 
-  public synchronized boolean hasRehearsedMethod() {
-    return !methods.isEmpty();
-  }
-
   public synchronized boolean hasUnrehearsedMethod() {
     return !notRehearsed.isEmpty();
   }

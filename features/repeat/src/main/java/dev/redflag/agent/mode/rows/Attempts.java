@@ -15,6 +15,7 @@ final class Attempts {
   private final Map<String, Integer> bySite = new HashMap<>();
   private final Map<List<Object>, Integer> byExtent = new HashMap<>();
   private final Set<String> closed = new HashSet<>();
+  private boolean hasCoveredWriter;
 
   /** Returns true if a method is to be rehearsed at a call site, or for a test's request. */
   synchronized boolean allows(String method, String site) {
@@ -23,10 +24,22 @@ final class Attempts {
 
   /** Counts a rehearsal. */
   synchronized void add(String method, String site, Rehearsal.Extent extent) {
+    hasCoveredWriter |=
+        extent == Rehearsal.Extent.COMPLETE || extent == Rehearsal.Extent.WITHOUT_CHECK;
     bySite.merge(method + site, 1, Integer::sum);
     if (byExtent.merge(List.of(method, extent), 1, Integer::sum) >= limitOf(extent)) {
       close(method);
     }
+  }
+
+  /** Returns true if a rehearsal of a method has ended in this way. */
+  synchronized boolean includes(String method, Rehearsal.Extent extent) {
+    return byExtent.containsKey(List.of(method, extent));
+  }
+
+  /** Returns true if a rehearsal of any method has written, and has left nothing out. */
+  synchronized boolean hasCoveredWriter() {
+    return hasCoveredWriter;
   }
 
   /** Ends the rehearsals of a method. */
@@ -39,7 +52,7 @@ final class Attempts {
     return switch (extent) {
       case STOPPED -> 1;
       case READ_ONLY, PARTIAL -> 3;
-      case COMPLETE -> 5;
+      case WITHOUT_CHECK, COMPLETE -> 5;
       case THREW -> 20;
     };
   }

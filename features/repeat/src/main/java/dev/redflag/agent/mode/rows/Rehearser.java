@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.rows;
 
 import dev.redflag.agent.mode.rows.call.DatabaseReach;
 import dev.redflag.agent.mode.rows.call.ServiceCall;
+import dev.redflag.agent.mode.rows.jdbc.Rehearsal;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rehearsing;
@@ -44,7 +45,7 @@ final class Rehearser implements RowEvents, Rehearsing {
   private final UncomparedWriters writers;
   private final Aftereffects aftereffects;
   private final TestFailures tests;
-  private final Attempts attempts = new Attempts();
+  final Attempts attempts = new Attempts();
   private final Set<String> excluded = ConcurrentHashMap.newKeySet();
 
   /** Held during a rehearsal. Callers have the hooks off, so that it orders no threads. */
@@ -147,8 +148,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     String obstacle = stacks.obstacle();
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
-      writers.onIncomplete(call.name(), obstacle);
-      log.addNotRehearsed(call.name(), obstacle);
+      writers.name(call.name(), obstacle);
       return null;
     }
     // The thread of a request never waits, because the rehearsed call may have sent that request.
@@ -205,9 +205,11 @@ final class Rehearser implements RowEvents, Rehearsing {
     aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
     switch (result.extent()) {
       case COMPLETE -> log.addRehearsed(method);
-      case STOPPED, PARTIAL -> {
-        writers.onIncomplete(method, result.reason());
-        log.addNotRehearsed(method, result.reason());
+      case STOPPED, PARTIAL -> writers.name(method, result.reason());
+      case WITHOUT_CHECK -> {
+        if (!attempts.includes(method, Rehearsal.Extent.PARTIAL)) { // That reason matters more.
+          writers.name(method, result.reason());
+        }
       }
       case THREW, READ_ONLY -> writers.onIncomplete(method, result.reason());
     }

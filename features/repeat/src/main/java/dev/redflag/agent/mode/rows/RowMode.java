@@ -65,7 +65,7 @@ public final class RowMode implements Feature {
     rounds.setRehearsing(rehearser);
     Races.screen(threads);
     RowHook.install(rehearser);
-    JvmEnd.beforeReport(this::checkRun);
+    JvmEnd.beforeReport(() -> checkRun(rehearser.attempts.hasCoveredWriter()));
   }
 
   /** Lets each call site report its first call in the test that starts. */
@@ -73,12 +73,12 @@ public final class RowMode implements Feature {
     TwinSites.openAll();
   }
 
-  private void checkRun() {
+  private void checkRun(boolean hasCoveredWriter) {
     String gap = stacks.gap();
-    if (!log.hasRehearsedMethod() && gap == null && log.hasUnrehearsedMethod()) {
+    if (!hasCoveredWriter && gap == null && log.hasUnrehearsedMethod()) {
       RunNotices.nothingChecked(
           "no writing method was rehearsed. The summary names the methods that wrote, with the reasons.");
-    } else if (!log.hasRehearsedMethod()) {
+    } else if (!hasCoveredWriter) {
       RunNotices.nothingChecked(
           "no writing method was rehearsed"
               + (gap == null ? "" : ", because " + gap)

@@ -61,6 +61,12 @@ final class UncomparedWriters {
     reasons.put(method, reason);
   }
 
+  /** Names a method that was not compared, whether or not the test's own call writes. */
+  void name(String method, String reason) {
+    onIncomplete(method, reason);
+    log.addNotRehearsed(method, reason);
+  }
+
   /** Notes that the current thread writes to a database. */
   void onWrite() {
     String method =

@@ -21,6 +21,8 @@ public final class Rehearsal {
     STOPPED,
     /** No race was found, but a part of the call could not be compared. */
     PARTIAL,
+    /** The call has written, but had no check at which another call could overtake it. */
+    WITHOUT_CHECK,
     COMPLETE
   }
 
@@ -74,6 +76,11 @@ public final class Rehearsal {
       return gap == null
           ? withoutRace(succeeded ? Extent.READ_ONLY : Extent.THREW, reason)
           : withoutRace(Extent.PARTIAL, gap);
+    }
+    if (gap == null && !overlap.pausePoints.hasPaused()) {
+      return withoutRace(
+          Extent.WITHOUT_CHECK,
+          "it reads nothing before it writes or locks, which leaves no overlap to compare");
     }
     List<Race> races = racesOf(overlap, 0);
     int points = overlap.pausePoints.count();

@@ -65,7 +65,7 @@ class PostgresRehearsalTest extends RehearsalContract {
 
   @Test
   void anAdvisoryLockIsRespected() throws SQLException {
-    assertSilent(
+    assertWithoutCheck(
         rehearse(
             c -> {
               Dialect.firstRow(c, "select pg_advisory_xact_lock(1)");
@@ -134,7 +134,7 @@ class PostgresRehearsalTest extends RehearsalContract {
         "create or replace function locked_likes() returns int language sql as 'select likes from club for update'",
         "create or replace view locked_club as select locked_likes() as likes");
     for (String query : List.of("select * from locked_likes()", "select likes from locked_club")) {
-      assertSilent(rehearse(c -> write(c, "update club set likes = 1 + " + read(c, query))));
+      assertWithoutCheck(rehearse(c -> write(c, "update club set likes = 1 + " + read(c, query))));
     }
   }
 

@@ -106,7 +106,7 @@ abstract class RehearsalContract extends RehearsalHarness {
 
   @Test
   void aRowLockIsRespected() throws SQLException {
-    assertSilent(
+    assertWithoutCheck(
         rehearse(
             c ->
                 write(
@@ -243,7 +243,7 @@ abstract class RehearsalContract extends RehearsalHarness {
       Operation move =
           c -> write(c, "update guest set seat = " + (read(c, "select seat from guest") + 1));
       onlyRace(rehearseEach(move), RowPattern.LOST_UPDATE, "guest");
-      assertSilent(rehearse(c -> write(c, "insert into guest (seat) values (1)")));
+      assertWithoutCheck(rehearse(c -> write(c, "insert into guest (seat) values (1)")));
       assertThat(read(test, "select sum(seat) from guest")).isEqualTo(3);
       test.rollback();
     }
@@ -344,7 +344,7 @@ abstract class RehearsalContract extends RehearsalHarness {
 
   @Test
   void anUpdateOfTheSameRowBeforeTheCheckKeepsTheSecondCallOut() throws SQLException {
-    assertSilent(
+    assertWithoutCheck(
         rehearse(
             c -> {
               write(c, "update club set token = '" + UUID.randomUUID() + "' where id = 1");

@@ -179,6 +179,11 @@ abstract class RehearsalHarness {
     assertThat(result.races()).isEmpty();
   }
 
+  void assertWithoutCheck(Rehearsal.Result result) {
+    assertThat(loan.stopReason()).isNull();
+    assertNamed(result, Rehearsal.Extent.WITHOUT_CHECK, "reads nothing before it writes or locks");
+  }
+
   static void enrol(Connection connection, String column) throws SQLException {
     if (read(connection, "select count(*) from guest") > 0) {
       throw new IllegalStateException("enrolled already");
