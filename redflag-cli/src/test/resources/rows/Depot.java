@@ -140,6 +140,22 @@ public class Depot {
     }
   }
 
+  /** Only one kind of order writes. */
+  public record Order(Kind kind) {
+    public enum Kind {
+      QUOTE,
+      PURCHASE
+    }
+  }
+
+  public static void place(Order order) throws SQLException {
+    try (Connection connection = open()) {
+      if (order.kind() == Order.Kind.PURCHASE) {
+        takeOne(connection);
+      }
+    }
+  }
+
   public static class Label {
     public void print() {}
   }

@@ -108,6 +108,17 @@ public class DepotTests {
     }
   }
 
+  static class Branching extends WithTables {
+    @Test
+    void buysAfterThreeQuotes() throws Exception {
+      Depot.Order quote = new Depot.Order(Depot.Order.Kind.QUOTE);
+      Depot.place(quote);
+      Depot.place(quote);
+      Depot.place(quote);
+      Depot.place(new Depot.Order(Depot.Order.Kind.PURCHASE));
+    }
+  }
+
   static class Failing extends WithTables {
     private static final Depot.Numbered SHARED = new Depot.Numbered();
 

@@ -185,6 +185,14 @@ class RowsIT {
   }
 
   @Test
+  void callsOfOneBranchLeaveRehearsalsForAnother() throws IOException {
+    assertStatus(run("--rows", DEPOT + "Branching"), 66);
+    assertThat(report().rowRaces())
+        .extracting(RowRace::method)
+        .containsExactly("depot.Depot.place");
+  }
+
+  @Test
   void aTestWithoutRehearsalStaysFailedUnlessAnEarlierOneExplainsIt() throws IOException {
     Outcome outcome = run("--rows", DEPOT + "Failing");
 

@@ -12,23 +12,38 @@ final class Attempts {
   /** A set-up makes the same call for each test, mostly with the same data. */
   private static final int PER_SITE = 2;
 
+  /** So many variants of a method get two rehearsals each, even after it has reached a limit. */
+  private static final int MAX_VARIANTS = 4;
+
   private final Map<String, Integer> bySite = new HashMap<>();
   private final Map<List<Object>, Integer> byExtent = new HashMap<>();
+  private final Map<String, Map<String, Integer>> byVariant = new HashMap<>();
+  private final Set<String> atLimit = new HashSet<>();
   private final Set<String> closed = new HashSet<>();
   private boolean hasCoveredWriter;
 
-  /** Returns true if a method is to be rehearsed at a call site, or for a test's request. */
-  synchronized boolean allows(String method, String site) {
-    return !closed.contains(method) && bySite.getOrDefault(method + site, 0) < PER_SITE;
+  /**
+   * Returns true if a method is to be rehearsed at a call site, or for a test's request.
+   *
+   * @param variant the arguments that may select another branch of the method
+   */
+  synchronized boolean allows(String method, String site, String variant) {
+    Map<String, Integer> seen = byVariant.getOrDefault(method, Map.of());
+    Integer count = seen.get(variant);
+    boolean isRare = count == null ? seen.size() < MAX_VARIANTS : count < PER_SITE;
+    return !closed.contains(method)
+        && (isRare || !atLimit.contains(method))
+        && bySite.getOrDefault(method + site, 0) < PER_SITE;
   }
 
   /** Counts a rehearsal. */
-  synchronized void add(String method, String site, Rehearsal.Extent extent) {
+  synchronized void add(String method, String site, String variant, Rehearsal.Extent extent) {
     hasCoveredWriter |=
         extent == Rehearsal.Extent.COMPLETE || extent == Rehearsal.Extent.WITHOUT_CHECK;
     bySite.merge(method + site, 1, Integer::sum);
+    byVariant.computeIfAbsent(method, key -> new HashMap<>()).merge(variant, 1, Integer::sum);
     if (byExtent.merge(List.of(method, extent), 1, Integer::sum) >= limitOf(extent)) {
-      close(method);
+      (extent == Rehearsal.Extent.STOPPED ? closed : atLimit).add(method);
     }
   }
 

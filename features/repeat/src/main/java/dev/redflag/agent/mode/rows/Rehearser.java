@@ -136,7 +136,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
     writers.onCall(call);
     aftereffects.onCall(test, call);
-    if (!attempts.allows(call.name(), site)) {
+    if (!attempts.allows(call.name(), site, call.variant())) {
       return null;
     }
     String declined = whyDeclined(test, call);
@@ -201,7 +201,7 @@ final class Rehearser implements RowEvents, Rehearsing {
 
   private void record(Chosen chosen, RehearsedCall.Result result) {
     String method = chosen.call.name();
-    attempts.add(method, chosen.site, result.extent());
+    attempts.add(method, chosen.site, chosen.call.variant(), result.extent());
     aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
     switch (result.extent()) {
       case COMPLETE -> log.addRehearsed(method);

@@ -9,21 +9,36 @@ class RehearsalChoiceTest {
   @Test
   void aSiteGetsTwoRehearsalsAndAMethodThatOnlyReadsThree() {
     Attempts attempts = new Attempts();
-    attempts.add("a.B.find", "@1", Rehearsal.Extent.READ_ONLY);
-    attempts.add("a.B.find", "@1", Rehearsal.Extent.READ_ONLY);
-    assertThat(attempts.allows("a.B.find", "@1")).isFalse();
-    assertThat(attempts.allows("a.B.find", "@2")).isTrue();
-    attempts.add("a.B.find", "@2", Rehearsal.Extent.READ_ONLY);
-    assertThat(attempts.allows("a.B.find", "@3")).isFalse();
+    attempts.add("a.B.find", "@1", "", Rehearsal.Extent.READ_ONLY);
+    attempts.add("a.B.find", "@1", "", Rehearsal.Extent.READ_ONLY);
+    assertThat(attempts.allows("a.B.find", "@1", "")).isFalse();
+    assertThat(attempts.allows("a.B.find", "@2", "")).isTrue();
+    attempts.add("a.B.find", "@2", "", Rehearsal.Extent.READ_ONLY);
+    assertThat(attempts.allows("a.B.find", "@3", "")).isFalse();
+  }
+
+  @Test
+  void aFewOtherEnumConstantsAreRehearsedBeyondTheLimit() {
+    Attempts attempts = new Attempts();
+    StringBuilder rehearsed = new StringBuilder();
+    String variants = "AAAAAABBBCDE";
+    for (int site = 0; site < variants.length(); site++) {
+      String variant = variants.substring(site, site + 1);
+      if (attempts.allows("a.B.enrol", "@" + site, variant)) {
+        attempts.add("a.B.enrol", "@" + site, variant, Rehearsal.Extent.COMPLETE);
+        rehearsed.append(variant);
+      }
+    }
+    assertThat(rehearsed).hasToString("AAAAABBCD");
   }
 
   @Test
   void testsOfBadInputLeaveRoomForTheOneThatWrites() {
     Attempts attempts = new Attempts();
     for (int site = 0; site < 10; site++) {
-      attempts.add("a.B.enrol", "@" + site, Rehearsal.Extent.THREW);
+      attempts.add("a.B.enrol", "@" + site, "", Rehearsal.Extent.THREW);
     }
-    assertThat(attempts.allows("a.B.enrol", "@10")).isTrue();
+    assertThat(attempts.allows("a.B.enrol", "@10", "")).isTrue();
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.redflag.agent.mode.rows.jdbc.CallOutcome;
 import dev.redflag.agent.mode.rows.jdbc.TestTransaction;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.mode.twins.round.ObjectFields;
 import dev.redflag.agent.mode.twins.round.ThreadMocks;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.instrument.classfile.ClassFiles;
@@ -14,12 +15,14 @@ import dev.redflag.runtime.memory.Memory;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -139,6 +142,20 @@ public final class ServiceCall {
   /** Returns a name such as {@code com.acme.ClubService.enrol}. */
   public String name() {
     return type.getName() + '.' + method.getName();
+  }
+
+  /** Returns the enum constants among the arguments, and in their own fields. */
+  public String variant() {
+    List<@Nullable Object> values = new ArrayList<>(arguments);
+    for (Object argument : arguments) {
+      if (argument != null && roles.isMain(argument.getClass().getName())) {
+        ObjectFields.referencesOf(argument.getClass())
+            .forEach(field -> values.add(ObjectFields.get(argument, field)));
+      }
+    }
+    return values.stream()
+        .map(value -> value instanceof Enum<?> constant ? constant.name() + ' ' : "")
+        .collect(Collectors.joining());
   }
 
   /** Returns true if a request makes the call. */
