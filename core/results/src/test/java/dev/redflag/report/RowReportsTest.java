@@ -49,6 +49,7 @@ class RowReportsTest {
             new RowRace.Step(1, "select likes from club where a < 1", method + "(Clubs.java:22)"),
             new RowRace.Step(2, "update club set likes = 1", method + "(Clubs.java:23)")),
         List.of("The schema was generated."),
+        new RowRace.Cause(List.of(), "club", false, RowPattern.LOST_UPDATE.fix()),
         doubt,
         null);
   }

@@ -62,30 +62,6 @@ public record RowRace(
     }
   }
 
-  /** Creates a race on one table, to which the usual repair of its pattern applies. */
-  public RowRace(
-      String method,
-      String table,
-      RowPattern pattern,
-      String test,
-      String difference,
-      List<Step> steps,
-      List<String> notes,
-      @Nullable String doubt,
-      @Nullable String suppression) {
-    this(
-        method,
-        table,
-        pattern,
-        test,
-        difference,
-        steps,
-        notes,
-        new Cause(List.of(), table, false, pattern.fix()),
-        doubt,
-        suppression);
-  }
-
   public RowRace {
     difference = Printable.wellFormed(difference);
     steps = List.copyOf(steps);

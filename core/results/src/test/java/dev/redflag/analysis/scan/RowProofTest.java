@@ -49,7 +49,9 @@ class RowProofTest {
   void aLostUpdateOfItsTableInOneOfItsMethodsProvesACounter(
       String method, String table, RowPattern pattern, @Nullable String doubt, boolean proves) {
     List<RowRace.Step> steps = List.of(new RowRace.Step(1, "update", STACK.get(1)));
-    RowRace race = new RowRace(method, table, pattern, "test", "", steps, List.of(), doubt, null);
+    RowRace.Cause cause = new RowRace.Cause(List.of(), table, false, pattern.fix());
+    RowRace race =
+        new RowRace(method, table, pattern, "test", "", steps, List.of(), cause, doubt, null);
     Run empty = new Run(TOOL, List.of(), Coverage.NONE);
     Run scan = empty.withScan(new Scan(1, List.of(COUNTER), List.of(), List.of()));
     Run rows =
