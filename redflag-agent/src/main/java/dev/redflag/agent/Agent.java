@@ -1,5 +1,6 @@
 package dev.redflag.agent;
 
+import dev.redflag.agent.boot.FailedStart;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
@@ -17,6 +18,7 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.report.session.BuildToolMark;
+import dev.redflag.report.session.BuildTools;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.Map;
@@ -37,9 +39,8 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
         return;
       }
     }
-    Map<Option, String> texts = Map.of();
     try {
-      texts = OptionReader.read(argument, System::getProperty, System::getenv);
+      Map<Option, String> texts = OptionReader.read(argument, System::getProperty, System::getenv);
       Options options = Options.of(texts);
       BuildToolMark.Role tool = options.launch() == null ? null : buildToolRole();
       if (tool != null && !options.reporting().checkBuildTool()) {
@@ -58,13 +59,10 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
       }
     } catch (OptionException | SuppressionException e) {
       StandardError.say("detection is off: " + e.getMessage() + ".");
-      AgentRun.recordFailedStart(texts.get(Option.LAUNCH), e);
+      FailedStart.record(argument, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       StandardError.say("detection is off: the directory of redflag run is gone (" + e + ").");
-      AgentRun.recordFailedStart(texts.get(Option.LAUNCH), e);
-    } catch (RuntimeException | Error e) {
-      AgentRun.recordFailedStart(texts.get(Option.LAUNCH), e);
-      throw e;
+      FailedStart.record(argument, e.toString());
     }
   }
 

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +59,28 @@ class ExitStatusIT {
     Outcome outcome = run(List.of(), "-Dredflag.history=0", "programs.Racy");
     assertThat(outcome.stdout()).isEqualTo("ran\n");
     assertThat(outcome.stderr()).contains("the agent could not start in a JVM: option 'history'");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
+  }
+
+  @Test
+  void aJvmThatCannotReadItsOptionsIsNoticedBesideACheckedOne() {
+    assertNoticed(ForkedJvm.agentJar(), "-Dredflag.config=absent.properties", "absent.properties");
+  }
+
+  @Test
+  @Tag("full")
+  void aJvmWithADamagedAgentIsNoticedBesideACheckedOne() throws IOException {
+    Path agent = Files.copy(ForkedJvm.agentJar(), directory.resolve("redflag.jar"));
+    try (FileSystem jar = FileSystems.newFileSystem(agent)) {
+      Files.writeString(jar.getPath("redflag-agent/dev/redflag/agent/Agent.classdata"), "damaged");
+    }
+    assertNoticed(agent, "-ea", "ClassFormatError");
+  }
+
+  private static void assertNoticed(Path agent, String flag, String reason) {
+    Outcome outcome = run(List.of(), "programs.Forking", agent.toString(), flag);
+    assertThat(outcome.stdout()).isEqualTo("ran\n");
+    assertThat(outcome.stderr()).containsPattern("the agent could not start in a JVM: .*" + reason);
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
   }
 

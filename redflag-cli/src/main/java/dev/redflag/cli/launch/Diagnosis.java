@@ -135,8 +135,8 @@ public final class Diagnosis {
         out.println(
             "Hot sites dominate this run. With --mode fast, they stop being checked after their first executions; that costs much less and can miss races.");
       }
-      out.print(new RunText(run, FailurePolicy.ALL).notices());
     }
+    out.print(new RunText(run, FailurePolicy.ALL).notices());
     advise(words, trial);
     out.flush();
     return trial.jvms().isEmpty() ? ExitStatus.NOT_ATTACHED : ExitStatus.FINE;

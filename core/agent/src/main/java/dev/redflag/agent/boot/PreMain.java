@@ -48,6 +48,7 @@ public final class PreMain {
       String problem = Fitness.problem(instrumentation);
       if (problem != null) {
         say("Redflag is off: " + problem + ".");
+        FailedStart.record(arguments, problem);
       } else if (PreMain.class.getClassLoader() == null) {
         start(arguments, instrumentation);
       } else {
@@ -55,6 +56,7 @@ public final class PreMain {
       }
     } catch (Throwable error) {
       say("Redflag is off: it could not start (" + error + ").");
+      FailedStart.record(arguments, error.toString());
     }
   }
 

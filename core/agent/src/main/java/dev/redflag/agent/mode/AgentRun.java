@@ -19,14 +19,10 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.transform.JvmHooks;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.run.Notice;
-import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.config.Coverage;
-import dev.redflag.report.Version;
 import dev.redflag.report.session.SessionFile;
 import dev.redflag.runtime.race.RaceSink;
 import dev.redflag.runtime.race.Races;
@@ -35,8 +31,6 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** The start-up sequence that all modes share. */
 @NullMarked
 public final class AgentRun {
-  /** Whether the launcher knows that the start has failed. Only the starting thread uses it. */
-  private static boolean failureRecorded;
-
   private AgentRun() {}
 
   /** Starts a mode and arranges for the final report, which it returns. */
@@ -138,10 +129,7 @@ public final class AgentRun {
           report::markAborted);
     } catch (IOException | OptionException | RuntimeException | Error e) {
       if (session != null) {
-        // The launcher already counts this JVM as checked, so it must not pass.
-        RunNotices.add(Notice.Kind.INCOMPLETE, failedStart(e));
-        new Guarded(report).run();
-        failureRecorded = true;
+        new Guarded(report).run(); // Otherwise the launcher takes this JVM for a killed one.
       }
       throw e;
     }
@@ -150,34 +138,6 @@ public final class AgentRun {
       StandardError.say("attached with " + options + ".");
     }
     return report;
-  }
-
-  /**
-   * Keeps a launcher from passing a run in which this JVM was not checked.
-   *
-   * @param launch the launcher's directory, if there is one
-   */
-  public static void recordFailedStart(@Nullable String launch, Throwable cause) {
-    if (launch == null || failureRecorded) {
-      return;
-    }
-    try {
-      SessionFile session = SessionFile.enter(Path.of(launch));
-      Tool tool = new Tool(Version.text(), "none", System.getProperty("java.vm.version"));
-      session.beginWriting();
-      session.write(
-          new Run(tool, List.of(), dev.redflag.analysis.run.Coverage.NONE)
-              .withNotice(Notice.Kind.INCOMPLETE, failedStart(cause)));
-    } catch (IOException e) {
-      // The launcher has ended, and the reason is printed already.
-    }
-  }
-
-  private static String failedStart(Throwable cause) {
-    boolean isExplained = cause instanceof OptionException || cause instanceof SuppressionException;
-    return "the agent could not start in a JVM: "
-        + (isExplained ? cause.getMessage() : cause)
-        + ".";
   }
 
   private static BackgroundReports startBackground(RaceSink printer, @Nullable SessionFile session)

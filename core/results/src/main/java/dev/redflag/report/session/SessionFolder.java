@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** A session's folder as its launcher sees it. */
@@ -43,6 +44,7 @@ public final class SessionFolder implements AutoCloseable {
    * @param unwritten number of JVMs that failed to write their findings
    * @param killed number of test JVMs that did not end normally
    * @param unreported the races that a JVM captured but had no time to report
+   * @param failedStarts for each JVM in which the agent could not start, the reason as a clause
    */
   public record Outcome(
       int attached,
@@ -50,11 +52,12 @@ public final class SessionFolder implements AutoCloseable {
       List<Run> runs,
       int unwritten,
       int killed,
-      List<Finding> unreported) {
+      List<Finding> unreported,
+      List<String> failedStarts) {
     /** Returns this outcome with suppressions applied to the races that no JVM reported. */
     public Outcome suppressing(Suppressions suppressions) {
       List<Finding> applied = unreported.stream().map(suppressions::apply).toList();
-      return new Outcome(attached, silent, runs, unwritten, killed, applied);
+      return new Outcome(attached, silent, runs, unwritten, killed, applied, failedStarts);
     }
 
     /** Merges the runs, and adds notices about the JVMs whose findings are missing. */
@@ -73,6 +76,11 @@ public final class SessionFolder implements AutoCloseable {
         all.add(new Run(ofNone, unreported, Coverage.NONE).withNotice(Notice.Kind.WARNING, text));
       }
       Run run = Run.merge(all, ofNone);
+      for (String reason : new TreeSet<>(failedStarts)) {
+        run =
+            run.withNotice(
+                Notice.Kind.INCOMPLETE, "the agent could not start in a JVM: " + reason + ".");
+      }
       if (killed > 0) {
         run =
             run.withNotice(
@@ -161,7 +169,26 @@ public final class SessionFolder implements AutoCloseable {
     runs.forEach(run -> run.findings().forEach(finding -> reported.add(finding.id())));
     captured.removeIf(finding -> reported.contains(finding.id()));
     List<Finding> unreported = captured.isEmpty() ? List.of() : Findings.merge(captured);
-    return new Outcome(attached, attached - runs.size(), runs, unwritten, killed, unreported);
+    List<String> failed = failedStarts();
+    int jvms = attached == 0 ? failed.size() : attached; // One that fails late has both marks.
+    return new Outcome(jvms, attached - runs.size(), runs, unwritten, killed, unreported, failed);
+  }
+
+  /** Reads the files of {@code FailedStart}, which hold a reason, a command and a class path. */
+  private List<String> failedStarts() throws IOException {
+    List<String> reasons = new ArrayList<>();
+    try (DirectoryStream<Path> marks =
+        Files.newDirectoryStream(folder, SessionFile.PREFIX + "*.failed")) {
+      for (Path mark : marks) {
+        String[] parts = Files.readString(mark).split("\0", -1);
+        if (parts.length != 3) {
+          reasons.add("see its standard error");
+        } else if (!BuildTools.runsNoProgram(parts[1], parts[2])) {
+          reasons.add(parts[0]);
+        }
+      }
+    }
+    return reasons;
   }
 
   /** Asks the JVMs that are attached to from now on to record what costs most. */

@@ -1,4 +1,4 @@
-package dev.redflag.agent;
+package dev.redflag.report.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BuildToolsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "'', true",
+    "JavaProbe, true",
+    "com.sun.tools.javac.Main A.java, true",
+    "jdk.compiler/com.sun.tools.javac.Main A.java, true",
+    "org.codehaus.plexus.classworlds.launcher.Launcher verify, true",
+    "jdk.compiler/com.sun.tools.javac.launcher.Main A.java, false",
+    "surefirebooter.jar, false",
+    "com.acme.Main, false"
+  })
+  void onlyAToolMayRunWithoutTheAgent(String command, boolean isTool) {
+    assertThat(BuildTools.runsNoProgram(command, ".")).isEqualTo(isTool);
+  }
+
   @ParameterizedTest
   @CsvSource(
       quoteCharacter = '"',

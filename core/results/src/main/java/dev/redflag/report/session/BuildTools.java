@@ -1,4 +1,4 @@
-package dev.redflag.agent;
+package dev.redflag.report.session;
 
 import dev.redflag.report.session.BuildToolMark.Role;
 import java.util.List;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognizes the JVMs of build tools, which {@code redflag run} leaves unchecked. */
 @NullMarked
-final class BuildTools {
+public final class BuildTools {
   private static final List<String> DAEMONS =
       List.of(
           "org.gradle.launcher.daemon.bootstrap.GradleDaemon",
@@ -27,12 +27,22 @@ final class BuildTools {
   private BuildTools() {}
 
   /**
+   * Returns true for a build tool, a compiler or a query for the Java version. A build may run
+   * these on a JDK that is too old for the agent.
+   */
+  static boolean runsNoProgram(String command, String classPath) {
+    return roleOf(command, classPath) != null
+        || (command.matches("(?s)|JavaProbe|(jdk\\.\\w+/|(com\\.)?sun\\.tools\\.).*")
+            && !command.contains(".launcher."));
+  }
+
+  /**
    * Returns the role of a JVM, or null if it runs the program or its tests.
    *
    * @param command the main class or jar, with its arguments
    * @param classPath the class path, which is the jar if the JVM was started with {@code -jar}
    */
-  static @Nullable Role roleOf(String command, String classPath) {
+  public static @Nullable Role roleOf(String command, String classPath) {
     List<String> words = List.of(command.split(" ", -1));
     String main = words.get(0);
     if (DAEMONS.contains(main)
