@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Notifies the command or a plugin that this JVM runs unchecked. It needs neither the options nor
  * any other class of the agent. {@code SessionFolder} reads its file.
  */
+@SuppressWarnings("RequireExplicitNullMarking") // Javac warns about NullMarked for Java 8.
 public final class FailedStart {
   private static final String LAUNCH = "launch=";
 
