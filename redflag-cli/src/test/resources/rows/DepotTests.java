@@ -92,6 +92,8 @@ public class DepotTests {
 
     @Test
     void writesOutOfSight() throws Exception {
+      Depot.logInTask();
+      assertValue(1, "select count(*) from trail");
       Depot.takeInTask();
       Depot.takeThrough(() -> execute("update stock set n = n - 1"));
       FutureTask<Object> task =
@@ -103,6 +105,17 @@ public class DepotTests {
       new Thread(task).start();
       task.get();
       assertValue(8, "select n from stock");
+    }
+  }
+
+  static class Branching extends WithTables {
+    @Test
+    void buysAfterThreeQuotes() throws Exception {
+      Depot.Order quote = new Depot.Order(Depot.Order.Kind.QUOTE);
+      Depot.place(quote);
+      Depot.place(quote);
+      Depot.place(quote);
+      Depot.place(new Depot.Order(Depot.Order.Kind.PURCHASE));
     }
   }
 

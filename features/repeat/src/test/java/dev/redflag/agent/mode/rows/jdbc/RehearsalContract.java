@@ -106,7 +106,7 @@ abstract class RehearsalContract extends RehearsalHarness {
 
   @Test
   void aRowLockIsRespected() throws SQLException {
-    assertSilent(
+    assertWithoutCheck(
         rehearse(
             c ->
                 write(
@@ -208,6 +208,25 @@ abstract class RehearsalContract extends RehearsalHarness {
   }
 
   @Test
+  void aTableThatCannotBeReadLeavesTheTransactionOfTheTestUsable() throws SQLException {
+    try (Connection test = connect()) {
+      test.setAutoCommit(false);
+      gate.intercept(test, "createStatement()Ljava/sql/Statement;", new Object[0]);
+      write(test, "insert into guest (name) values ('of the test')");
+      Operation misspelled =
+          c -> {
+            like(c);
+            write(c, "delete from absent");
+          };
+
+      assertNamed(rehearse(misspelled), Rehearsal.Extent.STOPPED, "refused to show a table");
+      assertThat(read(test, "select count(*) from guest")).isEqualTo(1);
+      assertThat(read(test, "select likes from club")).isZero();
+      test.rollback();
+    }
+  }
+
+  @Test
   void aCallThatDoesNotWriteRunsOnce() throws SQLException {
     AtomicInteger calls = new AtomicInteger();
     assertThat(rehearse(c -> calls.addAndGet(read(c, "select count(*) from club"))).extent())
@@ -224,7 +243,7 @@ abstract class RehearsalContract extends RehearsalHarness {
       Operation move =
           c -> write(c, "update guest set seat = " + (read(c, "select seat from guest") + 1));
       onlyRace(rehearseEach(move), RowPattern.LOST_UPDATE, "guest");
-      assertSilent(rehearse(c -> write(c, "insert into guest (seat) values (1)")));
+      assertWithoutCheck(rehearse(c -> write(c, "insert into guest (seat) values (1)")));
       assertThat(read(test, "select sum(seat) from guest")).isEqualTo(3);
       test.rollback();
     }
@@ -325,7 +344,7 @@ abstract class RehearsalContract extends RehearsalHarness {
 
   @Test
   void anUpdateOfTheSameRowBeforeTheCheckKeepsTheSecondCallOut() throws SQLException {
-    assertSilent(
+    assertWithoutCheck(
         rehearse(
             c -> {
               write(c, "update club set token = '" + UUID.randomUUID() + "' where id = 1");
