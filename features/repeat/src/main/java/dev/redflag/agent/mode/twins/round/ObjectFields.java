@@ -86,7 +86,7 @@ public final class ObjectFields {
   }
 
   /** Returns a new object whose references are derived from another's. */
-  static Object copyOf(Object original, UnaryOperator<Object> ofPart) {
+  public static Object copyOf(Object original, UnaryOperator<Object> ofPart) {
     Object copy = shallowCopy(original);
     for (Field field : referencesOf(original.getClass())) {
       Object part = get(original, field);

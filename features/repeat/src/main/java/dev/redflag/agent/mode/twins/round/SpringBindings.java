@@ -9,8 +9,8 @@ import java.util.Set;
 /**
  * What a set-up has bound to its thread through Spring, such as a transaction. The hooks are off.
  */
-record SpringBindings(Map<ThreadLocal<Object>, Object> values, boolean hasTransaction) {
-  static final SpringBindings NONE = new SpringBindings(Map.of(), false);
+public record SpringBindings(Map<ThreadLocal<Object>, Object> values, boolean hasTransaction) {
+  public static final SpringBindings NONE = new SpringBindings(Map.of(), false);
 
   private static final String TRANSACTIONS =
       "org.springframework.transaction.support.TransactionSynchronizationManager";
@@ -22,7 +22,7 @@ record SpringBindings(Map<ThreadLocal<Object>, Object> values, boolean hasTransa
           "org.springframework.web.context.request.RequestContextHolder");
 
   @SuppressWarnings("unchecked") // Each value returns to the variable that it came from.
-  static SpringBindings ofCurrentThread() {
+  public static SpringBindings ofCurrentThread() {
     Map<ThreadLocal<Object>, Object> values = new HashMap<>();
     boolean hasTransaction = false;
     for (String holder : HOLDERS) {
@@ -45,7 +45,7 @@ record SpringBindings(Map<ThreadLocal<Object>, Object> values, boolean hasTransa
     return value instanceof Set<?> set ? new LinkedHashSet<>(set) : value;
   }
 
-  void bindToCurrentThread() {
+  public void bindToCurrentThread() {
     values.forEach(ThreadLocal::set);
   }
 }

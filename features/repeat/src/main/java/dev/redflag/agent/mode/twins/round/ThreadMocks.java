@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param open by Mockito's thread-local variable, the thread's table of mocked classes
  */
 public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
-  static final ThreadMocks NONE = new ThreadMocks(Map.of());
+  public static final ThreadMocks NONE = new ThreadMocks(Map.of());
 
   private static final String MOCK_UTIL = "org.mockito.internal.util.MockUtil";
   private static final List<String> TABLES =
@@ -49,7 +49,7 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
   }
 
   /** Returns true if a mock maker can mock static methods or constructors, and lacks the table. */
-  static boolean hidesMocks(Object given) {
+  public static boolean hidesMocks(Object given) {
     // Mockito 4's default maker declares both methods, but passes them to one that refuses them.
     Object maker =
         Objects.requireNonNullElse(Reflective.field(given, "subclassByteBuddyMockMaker"), given);
@@ -81,7 +81,7 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
   /**
    * Returns true for the {@code MockedStatic} or {@code MockedConstruction} of a mock that is open.
    */
-  static boolean isOpenHandle(Object object) {
+  public static boolean isOpenHandle(Object object) {
     return object.getClass().getName().startsWith("org.mockito.internal.Mocked")
         && (Reflective.declared(object.getClass(), "isClosed", 0) == null
             || Reflective.get(object, "isClosed").equals(false));
