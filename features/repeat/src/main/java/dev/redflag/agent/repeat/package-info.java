@@ -1,4 +1,7 @@
-/** Registers twins and rehearsals with the agent. */
+/**
+ * What twins and rehearsals share: they hide their own work from the detector, read and copy the
+ * program's objects, and give a second thread the context of the first.
+ */
 @NullMarked
 package dev.redflag.agent.repeat;
 

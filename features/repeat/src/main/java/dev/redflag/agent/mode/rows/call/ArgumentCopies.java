@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
-import dev.redflag.agent.mode.twins.round.ObjectFields;
+import dev.redflag.agent.repeat.ObjectFields;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.instrument.roles.SharedByDesign.Intent;
 import dev.redflag.runtime.thread.Prefixes;

@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
-import dev.redflag.agent.mode.twins.round.LibraryObjects;
-import dev.redflag.agent.mode.twins.round.ObjectFields;
+import dev.redflag.agent.repeat.LibraryObjects;
+import dev.redflag.agent.repeat.ObjectFields;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.thread.Prefixes;
 import java.lang.reflect.Proxy;

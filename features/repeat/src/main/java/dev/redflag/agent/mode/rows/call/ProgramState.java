@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.call;
 
-import dev.redflag.agent.mode.twins.round.ObjectFields;
+import dev.redflag.agent.repeat.ObjectFields;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.IdentityHashMap;

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.call;
 
-import dev.redflag.agent.mode.twins.round.LibraryObjects;
+import dev.redflag.agent.repeat.LibraryObjects;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;

@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode.rows.call;
 
-import dev.redflag.agent.mode.twins.round.LibraryObjects;
-import dev.redflag.agent.mode.twins.round.ThreadMocks;
+import dev.redflag.agent.repeat.LibraryObjects;
+import dev.redflag.agent.repeat.ThreadMocks;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.ref.Reference;
 import java.util.ArrayList;

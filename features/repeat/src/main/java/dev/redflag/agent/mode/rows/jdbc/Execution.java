@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
-import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.analysis.rows.RowRace;
 import java.sql.ResultSet;
 import java.sql.SQLException;

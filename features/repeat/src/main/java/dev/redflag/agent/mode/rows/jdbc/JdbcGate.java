@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
-import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.reflect.Method;
 import java.redflag.RowHook;

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
-import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.text.Excerpt;
 import java.sql.Connection;
 import java.sql.SQLException;

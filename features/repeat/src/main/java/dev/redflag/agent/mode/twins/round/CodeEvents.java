@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.instrument.roles.SharedByDesign.Intent;
 import dev.redflag.runtime.mode.twins.TwinEvents;

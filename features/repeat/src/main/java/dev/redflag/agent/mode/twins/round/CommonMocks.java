@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
+import dev.redflag.agent.repeat.ObjectFields;
 import dev.redflag.agent.tests.Reflective;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
+import dev.redflag.agent.repeat.LibraryObjects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;

@@ -3,6 +3,8 @@ package dev.redflag.agent.mode.twins.round;
 import dev.redflag.agent.mode.twins.roots.HeldRaces;
 import dev.redflag.agent.mode.twins.roots.Parties;
 import dev.redflag.agent.mode.twins.roots.Ruling;
+import dev.redflag.agent.repeat.Hidden;
+import dev.redflag.agent.repeat.ThreadMocks;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceScreen;

@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.twins.round;
 import dev.redflag.agent.mode.twins.round.Patience.Action;
 import dev.redflag.agent.mode.twins.round.Patience.Activity;
 import dev.redflag.agent.mode.twins.round.Patience.Other;
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.ThreadState;

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
+import dev.redflag.agent.repeat.ThreadMocks;
 import dev.redflag.runtime.thread.TestCase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.twins.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.repeat.ThreadMocks;
 import dev.redflag.instrument.classfile.ClassFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,4 +1,4 @@
-package dev.redflag.agent.repeat;
+package dev.redflag.agent.mode.repeat;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.Contributions;

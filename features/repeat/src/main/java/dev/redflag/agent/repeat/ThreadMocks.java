@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.twins.round;
+package dev.redflag.agent.repeat;
 
 import dev.redflag.agent.tests.Reflective;
 import java.util.ArrayList;

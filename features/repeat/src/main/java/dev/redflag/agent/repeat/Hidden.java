@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.twins.round;
+package dev.redflag.agent.repeat;
 
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;

@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.twins.round;
+package dev.redflag.agent.repeat;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;
