@@ -142,6 +142,7 @@ class ArchitectureTest {
             "core/agent/src/main/java/dev/redflag/agent/tests",
             "features/explore/src/main/java",
             "features/repeat/src/main/java/dev/redflag/agent/mode/twins",
+            "features/repeat/src/main/java/dev/redflag/agent/repeat",
             "core/runtime/src/main/java/dev/redflag/runtime/mode")) {
       try (Stream<Path> files = Files.walk(Path.of("..", root))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -1,7 +1,11 @@
 package dev.redflag.agent.repeat;
 
+import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.memory.Memory;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +14,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the classes and the static objects of libraries, without running their code. */
+/** Finds the classes and the static objects of libraries, without initializing a class. */
 public final class LibraryObjects {
 
   /** By loader, the classes that it does not have. A failed search of a class path is slow. */
@@ -44,5 +48,27 @@ public final class LibraryObjects {
         .map(field -> ObjectFields.get(type, field))
         .filter(Objects::nonNull)
         .toList();
+  }
+
+  /** Returns what the current thread has in the static thread-local variables of a class. */
+  @SuppressWarnings("unchecked") // Each value returns to the variable that it came from.
+  public static Map<ThreadLocal<Object>, Object> threadLocalsOf(String className) {
+    Map<ThreadLocal<Object>, Object> values = new LinkedHashMap<>();
+    for (Object constant : staticsOf(className)) {
+      Object value = constant instanceof ThreadLocal<?> local ? local.get() : null;
+      if (value != null) {
+        values.put((ThreadLocal<Object>) constant, value);
+      }
+    }
+    return values;
+  }
+
+  /** Calls a static method of a class that the program has initialized, and else returns null. */
+  public static @Nullable Object callStatic(String type, String name, Object... arguments) {
+    Class<?> owner = staticsOf(type).isEmpty() ? null : find(type);
+    Method method = owner == null ? null : Reflective.declared(owner, name, arguments.length);
+    return (method == null || !Modifier.isStatic(method.getModifiers()))
+        ? null
+        : Reflective.invoke(method, null, arguments);
   }
 }

@@ -12,29 +12,24 @@ import java.util.Set;
 public record SpringBindings(Map<ThreadLocal<Object>, Object> values, boolean hasTransaction) {
   public static final SpringBindings NONE = new SpringBindings(Map.of(), false);
 
-  private static final String TRANSACTIONS =
+  public static final String USER =
+      "org.springframework.security.core.context.ThreadLocalSecurityContextHolderStrategy";
+  public static final String REQUEST =
+      "org.springframework.web.context.request.RequestContextHolder";
+  public static final String TRANSACTIONS =
       "org.springframework.transaction.support.TransactionSynchronizationManager";
   private static final List<String> HOLDERS =
       List.of(
           TRANSACTIONS,
-          "org.springframework.security.core.context.ThreadLocalSecurityContextHolderStrategy",
+          USER,
           "org.springframework.security.test.context.TestSecurityContextHolder",
-          "org.springframework.web.context.request.RequestContextHolder");
+          REQUEST);
 
-  @SuppressWarnings("unchecked") // Each value returns to the variable that it came from.
   public static SpringBindings ofCurrentThread() {
     Map<ThreadLocal<Object>, Object> values = new HashMap<>();
-    boolean hasTransaction = false;
-    for (String holder : HOLDERS) {
-      for (Object constant : LibraryObjects.staticsOf(holder)) {
-        Object value = constant instanceof ThreadLocal<?> local ? local.get() : null;
-        if (value != null) {
-          values.put((ThreadLocal<Object>) constant, copyOf(value));
-          hasTransaction |= holder.equals(TRANSACTIONS);
-        }
-      }
-    }
-    return new SpringBindings(values, hasTransaction);
+    HOLDERS.forEach(holder -> values.putAll(LibraryObjects.threadLocalsOf(holder)));
+    values.replaceAll((local, value) -> copyOf(value));
+    return new SpringBindings(values, !LibraryObjects.threadLocalsOf(TRANSACTIONS).isEmpty());
   }
 
   /** Each twin suspends the transaction for itself, by removing it from these collections. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
   public static final ThreadMocks NONE = new ThreadMocks(Map.of());
 
-  private static final String MOCK_UTIL = "org.mockito.internal.util.MockUtil";
+  public static final String MOCK_UTIL = "org.mockito.internal.util.MockUtil";
   private static final List<String> TABLES =
       List.of("mockedStatics", "mockedConstruction", "mockedSingletons");
 

@@ -1,9 +1,8 @@
 package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.repeat.LibraryObjects;
+import dev.redflag.agent.repeat.ThreadMocks;
 import dev.redflag.agent.tests.Reflective;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import org.jspecify.annotations.Nullable;
 
 /** Looks through the objects that Spring, Mockito and the JDK put in place of others. */
@@ -42,12 +41,7 @@ final class Proxies {
   }
 
   private static boolean askMockito(String question, Object object) {
-    String name = "org.mockito.internal.util.MockUtil";
-    Class<?> util = LibraryObjects.staticsOf(name).isEmpty() ? null : LibraryObjects.find(name);
-    Method method = util == null ? null : Reflective.declared(util, question, 1);
-    return method != null
-        && Modifier.isStatic(method.getModifiers())
-        && !(object instanceof Class)
-        && Boolean.TRUE.equals(Reflective.invoke(method, null, object));
+    return !(object instanceof Class)
+        && Boolean.TRUE.equals(LibraryObjects.callStatic(ThreadMocks.MOCK_UTIL, question, object));
   }
 }

@@ -1,10 +1,13 @@
 package dev.redflag.agent.mode.rows.call;
 
+import static dev.redflag.agent.repeat.LibraryObjects.callStatic;
+import static dev.redflag.agent.repeat.SpringBindings.TRANSACTIONS;
+
 import dev.redflag.agent.repeat.LibraryObjects;
+import dev.redflag.agent.repeat.SpringBindings;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,13 +27,11 @@ import org.objectweb.asm.Type;
  */
 record SpringTransactions(
     Map<Object, Object> sessions, boolean isActive, @Nullable Object manager) {
-  private static final String BINDINGS =
-      "org.springframework.transaction.support.TransactionSynchronizationManager";
   private static final String SESSION_HOLDER = "org.springframework.orm.jpa.EntityManagerHolder";
 
   static SpringTransactions ofCurrentThread() {
     Map<Object, Object> sessions = new HashMap<>();
-    if (callStatic(BINDINGS, "getResourceMap") instanceof Map<?, ?> resources) {
+    if (callStatic(TRANSACTIONS, "getResourceMap") instanceof Map<?, ?> resources) {
       resources.forEach(
           (key, holder) -> {
             if (Proxies.isA(holder, SESSION_HOLDER)) {
@@ -44,7 +45,7 @@ record SpringTransactions(
             "getCurrentTransactionContext");
     return new SpringTransactions(
         sessions,
-        Boolean.TRUE.equals(callStatic(BINDINGS, "isActualTransactionActive")),
+        Boolean.TRUE.equals(callStatic(TRANSACTIONS, "isActualTransactionActive")),
         ofTest == null ? null : Reflective.field(ofTest, "transactionManager"));
   }
 
@@ -79,7 +80,8 @@ record SpringTransactions(
 
   /** Writes what the test's session has kept in memory, so that the rehearsed calls can read it. */
   void flush() {
-    if (isActive && !Boolean.TRUE.equals(callStatic(BINDINGS, "isCurrentTransactionReadOnly"))) {
+    if (isActive
+        && !Boolean.TRUE.equals(callStatic(TRANSACTIONS, "isCurrentTransactionReadOnly"))) {
       sessions
           .values()
           .forEach(holder -> Reflective.call(Reflective.get(holder, "getEntityManager"), "flush"));
@@ -88,9 +90,7 @@ record SpringTransactions(
 
   /** Returns true if the application keeps a session open for the current request. */
   boolean opensSessionInView() {
-    Object request =
-        callStatic(
-            "org.springframework.web.context.request.RequestContextHolder", "getRequestAttributes");
+    Object request = callStatic(SpringBindings.REQUEST, "getRequestAttributes");
     // Spring marks a request that finds the session of a test, and so opens none itself.
     return !isActive
         || (request != null
@@ -105,7 +105,7 @@ record SpringTransactions(
       for (Object factory : sessions.keySet()) {
         Object session = Reflective.get(factory, "createEntityManager");
         opened.add(session);
-        callStatic(BINDINGS, "bindResource", factory, create(SESSION_HOLDER, session));
+        callStatic(TRANSACTIONS, "bindResource", factory, create(SESSION_HOLDER, session));
       }
       return call.get();
     } finally {
@@ -126,13 +126,6 @@ record SpringTransactions(
     Reflective.call(factory, "setProxyTargetClass", true);
     Reflective.call(factory, "addAdvice", advice);
     return Reflective.get(factory, "getProxy");
-  }
-
-  /** Calls a static method of a class that the program has initialized, and else returns null. */
-  private static @Nullable Object callStatic(String type, String name, Object... arguments) {
-    Class<?> owner = LibraryObjects.staticsOf(type).isEmpty() ? null : LibraryObjects.find(type);
-    Method method = owner == null ? null : Reflective.declared(owner, name, arguments.length);
-    return method == null ? null : Reflective.invoke(method, null, arguments);
   }
 
   private static Object create(String type, Object... arguments) {

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.repeat.LibraryObjects;
+import dev.redflag.agent.repeat.SpringBindings;
 import dev.redflag.agent.repeat.ThreadMocks;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.ref.Reference;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMocks mocks) {
   private static final List<String> HOLDERS =
       List.of(
-          "org.springframework.security.core.context.ThreadLocalSecurityContextHolderStrategy",
-          "org.springframework.web.context.request.RequestContextHolder",
+          SpringBindings.USER,
+          SpringBindings.REQUEST,
           "org.springframework.context.i18n.LocaleContextHolder");
 
   private static final List<String> RESTEASY_HOLDERS =
@@ -38,19 +39,12 @@ record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMo
    *
    * @param ofProject the project's classes that may have a static thread-local variable
    */
-  @SuppressWarnings("unchecked") // Each value returns to the variable that it came from.
   static ThreadContext capture(Collection<String> ofProject, ArgumentCopies copies) {
     Map<ThreadLocal<Object>, @Nullable Object> values = new HashMap<>();
     Stream.concat(HOLDERS.stream(), ofProject.stream())
-        .flatMap(holder -> LibraryObjects.staticsOf(holder).stream())
-        .forEach(
-            constant -> {
-              if (constant instanceof ThreadLocal<?> local
-                  && local.get() != null
-                  && !isUnusable(local.get())) {
-                values.put((ThreadLocal<Object>) local, copies.ofThreadLocal(local.get()));
-              }
-            });
+        .flatMap(holder -> LibraryObjects.threadLocalsOf(holder).entrySet().stream())
+        .filter(bound -> !isUnusable(bound.getValue()))
+        .forEach(bound -> values.put(bound.getKey(), copies.ofThreadLocal(bound.getValue())));
     addRequestScopes(values);
     return new ThreadContext(values, ThreadMocks.ofCurrentThread().unobservedSnapshot());
   }
