@@ -1,8 +1,8 @@
 package dev.redflag.happensbefore;
 
-import dev.redflag.happensbefore.ArrayEffect.Form;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
+import dev.redflag.runtime.jdk.arrays.RangeForm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.Map;
  * lent      the call may lead to a locked method, which then enters the access
  * </pre>
  */
-final class ArrayParser {
+final class ArrayParser extends TableParser {
   private static final String[] NUMBERS = {
     "byte", "char", "short", "int", "long", "float", "double"
   };
@@ -42,40 +42,36 @@ final class ArrayParser {
     "boolean", "byte", "char", "short", "int", "long", "float", "double", "Object"
   };
 
-  private final String file;
-  private final String text;
   private final List<ArrayRow> rows = new ArrayList<>();
   private final List<ArrayRow> lockedRows = new ArrayList<>();
   private final Map<String, Kind> kinds = new HashMap<>();
   private String className;
   private boolean ofObjects;
   private boolean locked;
-  private int line;
 
   ArrayParser(String file, String text) {
-    this.file = file;
-    this.text = text;
+    super(file, text);
     for (Kind kind : Kind.values()) {
       kinds.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind);
     }
   }
 
   List<ArrayRow> parse() {
-    for (String raw : text.split("\n", -1)) {
-      line++;
-      int comment = raw.indexOf('#');
-      String content = (comment < 0 ? raw : raw.substring(0, comment)).trim();
-      if (content.startsWith("static ")
-          || content.startsWith("object ")
-          || content.startsWith("locked ")) {
-        locked = content.startsWith("locked ");
-        ofObjects = !content.startsWith("static ");
-        className = content.substring("object ".length()).trim();
-      } else if (!content.isEmpty()) {
-        method(content);
-      }
-    }
+    readLines();
     return rows;
+  }
+
+  @Override
+  void line(String content) {
+    if (content.startsWith("static ")
+        || content.startsWith("object ")
+        || content.startsWith("locked ")) {
+      locked = content.startsWith("locked ");
+      ofObjects = !content.startsWith("static ");
+      className = content.substring("object ".length()).trim();
+    } else {
+      method(content);
+    }
   }
 
   /** The rows of methods that access arrays under a lock of theirs, once all is read. */
@@ -166,32 +162,34 @@ final class ArrayParser {
   private Range range(Words words) {
     int array = words.number();
     if (words.take("deep")) {
-      return Range.of(array, Form.DEEP);
+      return Range.of(array, RangeForm.DEEP);
     } else if (words.take("shown")) {
-      return Range.of(array, Form.SHOWN);
+      return Range.of(array, RangeForm.SHOWN);
     } else if (words.take("till")) {
-      return new Range(array, Form.FROM_TILL, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
+      return new Range(
+          array, RangeForm.FROM_TILL, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
     } else if (words.take("first")) {
-      return new Range(array, Form.AT_COUNT, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
+      return new Range(
+          array, RangeForm.AT_COUNT, ArrayEffect.ZERO, words.argument(), ArrayEffect.ZERO);
     } else if (words.take("from")) {
       int a = words.argument();
       boolean till = words.take("till");
       if (!till && !words.take("to")) {
         throw error("After from there is a to or a till.");
       }
-      Form form = till ? Form.FROM_TILL : Form.FROM_TO;
+      RangeForm form = till ? RangeForm.FROM_TILL : RangeForm.FROM_TO;
       return new Range(array, form, a, words.argument(), ArrayEffect.ZERO);
     } else if (words.take("at")) {
       int a = words.argument();
       if (words.take("count")) {
-        return new Range(array, Form.AT_COUNT, a, words.argument(), ArrayEffect.ZERO);
+        return new Range(array, RangeForm.AT_COUNT, a, words.argument(), ArrayEffect.ZERO);
       }
       if (words.take("span")) {
-        return new Range(array, Form.AT_SPAN, a, words.argument(), words.argument());
+        return new Range(array, RangeForm.AT_SPAN, a, words.argument(), words.argument());
       }
       throw error("After at there is a count or a span.");
     }
-    return Range.of(array, Form.WHOLE);
+    return Range.of(array, RangeForm.WHOLE);
   }
 
   /** The words of an effect, taken from the left. */
@@ -233,9 +231,5 @@ final class ArrayParser {
       }
       return word.charAt(0) - '0';
     }
-  }
-
-  private RuleSyntaxException error(String sentence) {
-    return new RuleSyntaxException(file, line, sentence);
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.happensbefore;
 
 import dev.redflag.runtime.jdk.objects.StateClass;
+import dev.redflag.runtime.jdk.sync.Verb;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -138,7 +139,7 @@ public final class RuleSet {
    */
   public RuleSet addStates(String file, String text) {
     StateParser parser = new StateParser(file, text);
-    parser.parse();
+    parser.readLines();
     states.addAll(parser.classes());
     stateArguments.addAll(parser.arguments());
     return this;

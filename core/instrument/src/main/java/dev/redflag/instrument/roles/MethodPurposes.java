@@ -2,6 +2,7 @@ package dev.redflag.instrument.roles;
 
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.classfile.RecordedMethod;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.roles.MethodRole.Guard;
 import dev.redflag.instrument.roles.MethodRole.Purpose;
 import java.util.Collections;
@@ -31,10 +32,6 @@ public final class MethodPurposes {
   private final Map<String, ClassNode> classes = Collections.synchronizedMap(new HashMap<>());
   private final PlainSetters setters =
       new PlainSetters(call -> find(call.owner, call.name, call.desc));
-
-  public MethodPurposes(ClassFiles files) {
-    this(files, new DeclaredFacts(files));
-  }
 
   /** Creates a reader that shares what another one knows about the same files. */
   public MethodPurposes(ClassFiles files, DeclaredFacts declared) {
@@ -248,10 +245,7 @@ public final class MethodPurposes {
   }
 
   private @Nullable MethodNode find(String owner, String name, String descriptor) {
-    return classOf(owner).methods.stream()
-        .filter(m -> m.name.equals(name) && m.desc.equals(descriptor))
-        .findFirst()
-        .orElse(null);
+    return Instructions.methodOf(classOf(owner), name, descriptor);
   }
 
   /** Returns a class without members if its file cannot be read. */

@@ -1,6 +1,6 @@
 package dev.redflag.analysis.explore;
 
-import java.util.Locale;
+import dev.redflag.text.Keyed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,18 +22,6 @@ public record ExploredTest(
     @Nullable String reason,
     @Nullable String outside,
     @Nullable String displayName) {
-  /** Creates an entry without a display name. */
-  public ExploredTest(
-      String test,
-      long schedules,
-      long distinct,
-      long uncontrolled,
-      long millis,
-      Stopped stopped,
-      @Nullable String reason,
-      @Nullable String outside) {
-    this(test, schedules, distinct, uncontrolled, millis, stopped, reason, outside, null);
-  }
 
   /** The reason for a test for which the option {@code total} has left no time. */
   public static final String OUT_OF_TIME = "the total time was used up";
@@ -42,22 +30,17 @@ public record ExploredTest(
   public static final String NONE_ENDED = "no schedule ended within its limits";
 
   /** Why a search stopped. If several searches are added up, the first kind counts. */
-  public enum Stopped {
+  public enum Stopped implements Keyed {
     FAILURE,
     TIME,
     SCHEDULES,
     NOTHING_NEW,
-    NOT_EXPLORED;
-
-    /** Returns the name of this kind in files. */
-    public String key() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NOT_EXPLORED
   }
 
   /** Returns the entry of a test that has run no schedule. */
   public static ExploredTest notExplored(String test, String reason) {
-    return new ExploredTest(test, 0, 0, 0, 0, Stopped.NOT_EXPLORED, reason, null);
+    return new ExploredTest(test, 0, 0, 0, 0, Stopped.NOT_EXPLORED, reason, null, null);
   }
 
   public boolean isExplored() {

@@ -2,13 +2,14 @@ package dev.redflag.agent.mode.rows;
 
 import dev.redflag.agent.mode.rows.call.DatabaseReach;
 import dev.redflag.agent.mode.rows.call.ServiceCall;
+import dev.redflag.agent.mode.rows.jdbc.Rehearsal;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
-import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rehearsing;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
@@ -44,7 +45,7 @@ final class Rehearser implements RowEvents, Rehearsing {
   private final UncomparedWriters writers;
   private final Aftereffects aftereffects;
   private final TestFailures tests;
-  private final Attempts attempts = new Attempts();
+  final Attempts attempts = new Attempts();
   private final Set<String> excluded = ConcurrentHashMap.newKeySet();
 
   /** Held during a rehearsal. Callers have the hooks off, so that it orders no threads. */
@@ -135,7 +136,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
     writers.onCall(call);
     aftereffects.onCall(test, call);
-    if (!attempts.allows(call.name(), site)) {
+    if (!attempts.allows(call.name(), site, call.variant())) {
       return null;
     }
     String declined = whyDeclined(test, call);
@@ -147,8 +148,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     String obstacle = stacks.obstacle();
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
-      writers.onIncomplete(call.name(), obstacle);
-      log.addNotRehearsed(call.name(), obstacle);
+      writers.name(call.name(), obstacle);
       return null;
     }
     // The thread of a request never waits, because the rehearsed call may have sent that request.
@@ -201,13 +201,15 @@ final class Rehearser implements RowEvents, Rehearsing {
 
   private void record(Chosen chosen, RehearsedCall.Result result) {
     String method = chosen.call.name();
-    attempts.add(method, chosen.site, result.extent());
+    attempts.add(method, chosen.site, chosen.call.variant(), result.extent());
     aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
     switch (result.extent()) {
       case COMPLETE -> log.addRehearsed(method);
-      case STOPPED, PARTIAL -> {
-        writers.onIncomplete(method, result.reason());
-        log.addNotRehearsed(method, result.reason());
+      case STOPPED, PARTIAL -> writers.name(method, result.reason());
+      case WITHOUT_CHECK -> {
+        if (!attempts.includes(method, Rehearsal.Extent.PARTIAL)) { // That reason matters more.
+          writers.name(method, result.reason());
+        }
       }
       case THREW, READ_ONLY -> writers.onIncomplete(method, result.reason());
     }

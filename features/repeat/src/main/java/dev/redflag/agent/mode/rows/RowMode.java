@@ -6,11 +6,11 @@ import dev.redflag.agent.mode.rows.jdbc.DatabaseHosts;
 import dev.redflag.agent.mode.rows.jdbc.JdbcGate;
 import dev.redflag.agent.mode.twins.TwinMode;
 import dev.redflag.agent.mode.twins.roots.CodeRoles;
-import dev.redflag.agent.mode.twins.round.Hidden;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.classfile.ClassFiles;
@@ -65,7 +65,7 @@ public final class RowMode implements Feature {
     rounds.setRehearsing(rehearser);
     Races.screen(threads);
     RowHook.install(rehearser);
-    JvmEnd.beforeReport(this::checkRun);
+    JvmEnd.beforeReport(() -> checkRun(rehearser.attempts.hasCoveredWriter()));
   }
 
   /** Lets each call site report its first call in the test that starts. */
@@ -73,12 +73,12 @@ public final class RowMode implements Feature {
     TwinSites.openAll();
   }
 
-  private void checkRun() {
+  private void checkRun(boolean hasCoveredWriter) {
     String gap = stacks.gap();
-    if (!log.hasRehearsedMethod() && gap == null && log.hasUnrehearsedMethod()) {
+    if (!hasCoveredWriter && gap == null && log.hasUnrehearsedMethod()) {
       RunNotices.nothingChecked(
           "no writing method was rehearsed. The summary names the methods that wrote, with the reasons.");
-    } else if (!log.hasRehearsedMethod()) {
+    } else if (!hasCoveredWriter) {
       RunNotices.nothingChecked(
           "no writing method was rehearsed"
               + (gap == null ? "" : ", because " + gap)

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.jdbc;
 
-import dev.redflag.agent.mode.twins.round.Hidden;
+import dev.redflag.agent.repeat.Hidden;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -113,6 +113,12 @@ final class LentDatabase {
     }
     savepoints.release(before);
     return result;
+  }
+
+  /** Runs queries whose failure stops the rehearsal, so that its first savepoint is enough. */
+  synchronized <T> T inspect(SqlSupplier<T> queries) throws SQLException {
+    requireUsable();
+    return queries.get();
   }
 
   synchronized Reach reachOf(Sql sql) throws SQLException {
