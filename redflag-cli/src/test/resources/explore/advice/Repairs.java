@@ -8,8 +8,11 @@ import java.util.*;
 import java.util.concurrent.*;
 import java.util.concurrent.atomic.*;
 import java.util.concurrent.locks.*;
+import java.util.function.IntSupplier;
 import java.util.regex.*;
-import org.junit.jupiter.api.Test;
+import library.Library;
+import org.junit.jupiter.api.*;
+import org.mockito.Mockito;
 
 /**
  * One class per text of advice. The test "before" has the bug, and "after" follows the advice. A
@@ -32,6 +35,12 @@ public class Repairs {
     }
   }
 
+  static Thread start(Runnable task) {
+    Thread worker = new Thread(task, "worker");
+    worker.start();
+    return worker;
+  }
+
   static void twice(Runnable task) {
     both(task, task);
   }
@@ -49,7 +58,7 @@ public class Repairs {
     }
   }
 
-  // Fix: use a ConcurrentHashMap
+  // Fix: a ConcurrentHashMap (or ... , or guard every use with one lock
   public static class OfHashMap {
     private final Map<String, Integer> broken = new HashMap<>();
     private final Map<String, Integer> repaired = new ConcurrentHashMap<>();
@@ -118,7 +127,7 @@ public class Repairs {
     }
   }
 
-  // Fix: use a ConcurrentSkipList
+  // Fix: use a ConcurrentSkipListSet
   public static class OfTreeSet {
     private final Collection<String> broken = new TreeSet<>();
     private final Collection<String> repaired = new ConcurrentSkipListSet<>();
@@ -135,7 +144,7 @@ public class Repairs {
     }
   }
 
-  // Fix: use Collections.synchronized
+  // Fix: use Collections.synchronizedSet
   public static class OfLinkedSet {
     private final Collection<String> broken = new LinkedHashSet<>();
     private final Collection<String> repaired = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -169,7 +178,7 @@ public class Repairs {
     }
   }
 
-  // Fix: use a ConcurrentLinkedDeque
+  // Fix: a ConcurrentLinkedDeque
   public static class OfDeque {
     private final Collection<String> broken = new ArrayDeque<>();
     private final Collection<String> repaired = new ConcurrentLinkedDeque<>();
@@ -203,7 +212,7 @@ public class Repairs {
     }
   }
 
-  // Fix: use a CopyOnWriteArrayList, or hold one lock around the whole loop
+  // Fix: use a CopyOnWriteArrayList, or hold one lock ... around the whole loop
   public static class Loop {
     private final List<String> broken = new ArrayList<>(List.of("a"));
     private final List<String> wrapped =
@@ -296,7 +305,7 @@ public class Repairs {
     }
   }
 
-  // Fix: guard each whole use
+  // Fix: guard each whole use, such as
   public static class ClearThenFill {
     private final List<String> broken = new ArrayList<>(List.of("a"));
     private final List<String> copied = new CopyOnWriteArrayList<>(List.of("a"));
@@ -742,7 +751,7 @@ public class Repairs {
     }
   }
 
-  // Fix: or under one lock that readers also take
+  // Fix: initialize the field in the constructor
   public static class Lazy {
     private Box broken;
     private Box repaired;
@@ -772,7 +781,7 @@ public class Repairs {
     }
   }
 
-  // Fix: make the field volatile, or
+  // Fix: make the field volatile, or set it
   public static class DoubleChecked {
     private Box broken;
     private volatile Box repaired;
@@ -838,7 +847,7 @@ public class Repairs {
     }
   }
 
-  // Fix: keep it in a local variable
+  // Fix: keep it in a local variable and pass it on
   public static class ResetByEachCall {
     private int row;
 
@@ -869,7 +878,7 @@ public class Repairs {
     }
   }
 
-  // Fix: each replaces what another has stored
+  // Fix: each replaces what another has stored ... own instance, use ... write to the last use
   public static class OwnObjects {
     private Object broken;
     private final ThreadLocal<Object> repaired = new ThreadLocal<>();
@@ -890,7 +899,7 @@ public class Repairs {
     }
   }
 
-  // Fix: volatile alone is not enough
+  // Fix: other code computes this field ... volatile alone is not enough
   public static class UpdatedElsewhere {
     private int broken;
     private final AtomicInteger repaired = new AtomicInteger();
@@ -1109,7 +1118,7 @@ public class Repairs {
     }
   }
 
-  // Fix: (--atomicity) putIfAbsent
+  // Fix: (--atomicity) putIfAbsent or computeIfAbsent
   public static class CheckThenAct {
     private final Map<String, String> seats = new ConcurrentHashMap<>();
     private final AtomicInteger sold = new AtomicInteger();
@@ -1163,4 +1172,826 @@ public class Repairs {
       assertEquals(2, root.getAttributes().getLength());
     }
   }
+
+  // Fix: stub the mock before another thread can call it
+  public static class OfMock {
+    private final IntSupplier price = Mockito.mock(IntSupplier.class);
+
+    @Test
+    void before() {
+      both(
+          () -> Mockito.when(price.getAsInt()).thenReturn(1),
+          () -> assertEquals(1, price.getAsInt()));
+    }
+
+    @Test
+    void after() {
+      Mockito.when(price.getAsInt()).thenReturn(1);
+      twice(() -> assertEquals(1, price.getAsInt()));
+    }
+  }
+
+  // Fix: not thread-safe; ... give each thread its own instance, or guard every use with one lock
+  public static class OfLibraryDeclared {
+    private final Library.Declared shared = new Library.Declared();
+
+    @Test
+    void before() {
+      twice(() -> shared.run());
+    }
+
+    @Test
+    void after() {
+      twice(() -> new Library.Declared().run());
+      twice(() -> locked(() -> shared.run()));
+    }
+  }
+
+  // Fix: If it is not meant to be shared ... If its documentation says
+  public static class OfLibrarySilent {
+    private final Library.Silent shared = new Library.Silent();
+
+    @Test
+    void before() {
+      twice(() -> shared.run());
+    }
+
+    @Test
+    void after() {
+      twice(() -> new Library.Silent().run());
+      twice(() -> locked(() -> shared.run()));
+    }
+  }
+
+  // Fix: in the static initializer of a holder class
+  public static class StaticDoubleChecked {
+    static Box box;
+
+    static final class Holder {
+      static final Box BOX = new Box();
+    }
+
+    static Box get() {
+      if (box == null) {
+        synchronized (LOCK) {
+          if (box == null) {
+            box = new Box();
+          }
+        }
+      }
+      return box;
+    }
+
+    @Test
+    void before() {
+      box = null;
+      twice(() -> get());
+    }
+
+    @Test
+    void after() {
+      twice(() -> assertEquals(1, Holder.BOX.value));
+    }
+  }
+
+  // Fix: initialize in a static initializer or constructor
+  public static class StaticLazy {
+    static final Box EAGER = new Box();
+    static Box box;
+    private final Set<Box> seen = ConcurrentHashMap.newKeySet();
+
+    static Box get() {
+      if (box == null) {
+        box = new Box();
+      }
+      return box;
+    }
+
+    @Test
+    void before() {
+      box = null;
+      twice(() -> seen.add(get()));
+      assertEquals(1, seen.size());
+    }
+
+    @Test
+    void after() {
+      twice(() -> seen.add(EAGER));
+      assertEquals(1, seen.size());
+    }
+  }
+
+  // Fix: unless a stale object is acceptable
+  public static class Immutable {
+    String broken;
+    volatile String repaired;
+
+    @Test
+    void before() {
+      both(() -> broken = key(), () -> String.valueOf(broken));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = key(), () -> String.valueOf(repaired));
+    }
+  }
+
+  // Fix: none is needed if every thread computes the same value
+  public static class SingleCheck {
+    String name;
+    private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+    String name() {
+      String known = name;
+      if (known == null) {
+        known = key();
+        name = known;
+      }
+      return known;
+    }
+
+    @Test
+    void before() {
+      twice(() -> seen.add(name()));
+      assertEquals(1, seen.size());
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(() -> seen.add(name())));
+      assertEquals(1, seen.size());
+    }
+  }
+
+  // Fix: use a LongAdder if the count must be exact
+  public static class Statistics {
+    int hits;
+    private final LongAdder exact = new LongAdder();
+
+    @Test
+    void before() {
+      twice(() -> hits++);
+      assertEquals("hits: 2", "hits: " + hits);
+    }
+
+    @Test
+    void after() {
+      twice(exact::increment);
+      assertEquals(2, exact.sum());
+    }
+  }
+
+  // Fix: none is needed if only one thread changes the bits
+  public static class Bits {
+    int bits;
+    private final AtomicInteger atomic = new AtomicInteger();
+
+    @Test
+    void before() {
+      both(() -> bits |= 1, () -> assertTrue((bits & 4) == 0));
+      both(() -> bits |= 2, () -> bits |= 4);
+      assertEquals(7, bits);
+    }
+
+    @Test
+    void after() {
+      both(() -> atomic.updateAndGet(n -> n | 1), () -> assertTrue((atomic.get() & 4) == 0));
+      both(() -> atomic.updateAndGet(n -> n | 2), () -> atomic.updateAndGet(n -> n | 4));
+      assertEquals(7, atomic.get());
+    }
+  }
+
+  // Fix: if readers must see the latest value
+  public static class CachedTime {
+    long broken;
+    volatile long repaired;
+
+    @Test
+    void before() {
+      both(() -> broken = System.currentTimeMillis(), () -> String.valueOf(broken));
+    }
+
+    @Test
+    void after() {
+      both(() -> repaired = System.currentTimeMillis(), () -> String.valueOf(repaired));
+    }
+  }
+
+  // Fix: (scan) hold the same lock at both accesses, or make the field volatile
+  public static class UnlockedRead {
+    private int broken;
+    private volatile int repaired;
+
+    public synchronized void set(int value) {
+      broken = value;
+      repaired = value;
+    }
+
+    public int get() {
+      return broken;
+    }
+
+    @Test
+    void before() {
+      both(() -> set(1), this::get);
+    }
+
+    @Test
+    void after() {
+      both(() -> set(1), () -> String.valueOf(repaired));
+    }
+  }
+
+  // Fix: (--atomicity) if the value must be computed only once
+  public static class CacheFill {
+    private final Map<String, String> cache = new ConcurrentHashMap<>();
+    private final AtomicInteger loads = new AtomicInteger();
+
+    String load(String key) {
+      loads.incrementAndGet();
+      return key;
+    }
+
+    String get(String key) {
+      String value = cache.get(key);
+      if (value == null) {
+        value = load(key);
+        cache.put(key, value);
+      }
+      return value;
+    }
+
+    @Test
+    void before() {
+      twice(() -> get("a"));
+      assertEquals(1, loads.get());
+    }
+
+    @Test
+    void after() {
+      twice(() -> cache.computeIfAbsent("a", this::load));
+      assertEquals(1, loads.get());
+    }
+  }
+
+  // Fix: (--atomicity) call get once
+  public static class ContainsThenGet {
+    private final Map<String, String> names = new ConcurrentHashMap<>(Map.of("a", "b"));
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            if (names.containsKey("a")) {
+              names.get("a").length();
+            }
+          },
+          () -> names.remove("a"));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            String name = names.get("a");
+            if (name != null) {
+              name.length();
+            }
+          },
+          () -> names.remove("a"));
+    }
+  }
+
+  // Fix: (--atomicity) test the result of add on a set
+  public static class ContainsThenAdd {
+    private final CopyOnWriteArrayList<String> names = new CopyOnWriteArrayList<>();
+
+    @Test
+    void before() {
+      twice(
+          () -> {
+            if (!names.contains("a")) {
+              names.add("a");
+            }
+          });
+      assertEquals(1, names.size());
+    }
+
+    @Test
+    void after() {
+      twice(() -> names.addIfAbsent("a"));
+      assertEquals(1, names.size());
+    }
+  }
+
+  // Fix: (--atomicity) call poll or peek once
+  public static class CheckThenTake {
+    private final Queue<String> jobs = new ConcurrentLinkedQueue<>(List.of("a"));
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            if (!jobs.isEmpty()) {
+              jobs.remove().length();
+            }
+          },
+          () -> jobs.poll());
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            String job = jobs.poll();
+            if (job != null) {
+              job.length();
+            }
+          },
+          () -> jobs.poll());
+    }
+  }
+
+  // Fix: (--atomicity) iterate over a snapshot
+  public static class SizeThenIndex {
+    private final List<String> names = new CopyOnWriteArrayList<>(List.of("a", "b"));
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            for (int i = 0; i < names.size(); i++) {
+              names.get(i).length();
+            }
+          },
+          () -> names.remove(0));
+    }
+
+    @Test
+    void after() {
+      both(() -> new ArrayList<>(names).forEach(String::length), () -> names.remove(0));
+    }
+  }
+
+  // Fix: (--atomicity) use compareAndSet, or an atomic update
+  public static class GetThenSet {
+    private final AtomicInteger count = new AtomicInteger();
+
+    @Test
+    void before() {
+      twice(() -> count.set(count.get() + 1));
+      assertEquals(2, count.get());
+    }
+
+    @Test
+    void after() {
+      twice(() -> count.incrementAndGet());
+      assertEquals(2, count.get());
+    }
+  }
+
+  // Fix: (--atomicity) volatile does not make an update atomic
+  public static class VolatileUpdate {
+    private volatile int count;
+
+    @Test
+    void before() {
+      twice(() -> count++);
+      assertEquals(2, count);
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(() -> count++));
+      assertEquals(2, count);
+    }
+  }
+
+  // Fix: (explore --test-code classes) the test uses sleep to wait before ... wait with
+  // Thread.join, Future.get
+  public static class SleepingTest {
+    int result;
+
+    @Test
+    void before() throws Exception {
+      Thread worker = start(() -> result = 1);
+      Thread.sleep(20);
+      assertEquals(1, result);
+    }
+
+    @Test
+    void after() throws Exception {
+      Thread worker = start(() -> result = 1);
+      worker.join();
+      assertEquals(1, result);
+    }
+  }
+
+  // Fix: (story --max-stall 1s) wait for the event itself
+  public static class Sleep {
+    volatile boolean isDone;
+
+    @Test
+    void before() throws Exception {
+      Thread worker = start(() -> isDone = true);
+      Thread.sleep(20);
+      assertTrue(isDone);
+    }
+
+    @Test
+    void after() throws Exception {
+      Thread worker = start(() -> isDone = true);
+      worker.join();
+      assertTrue(isDone);
+    }
+  }
+
+  // Fix: (story --max-stall 1s) raise this timeout
+  public static class ShortTimeout {
+    volatile boolean isDone;
+
+    @Test
+    void before() throws Exception {
+      start(() -> isDone = true).join(100);
+      assertTrue(isDone);
+    }
+
+    @Test
+    void after() throws Exception {
+      start(() -> isDone = true).join(60_000);
+      assertTrue(isDone);
+    }
+  }
+
+  // Fix: (story --max-stall 1s) do not rely on being faster
+  public static class OutrunsATimer {
+    private final CompletableFuture<String> answer = new CompletableFuture<>();
+    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
+
+    @Test
+    void before() {
+      timer.schedule(() -> answer.complete("late"), 100, TimeUnit.MILLISECONDS);
+      boolean isFirst = answer.complete("in time");
+      timer.shutdownNow();
+      assertTrue(isFirst);
+    }
+
+    @Test
+    void after() {
+      timer.schedule(() -> answer.complete("late"), 60_000, TimeUnit.MILLISECONDS);
+      boolean isFirst = answer.complete("in time");
+      timer.shutdownNow();
+      assertTrue(isFirst);
+    }
+  }
+
+  // Fix: (story --max-stall 1s) poll for the final state
+  public static class Polls {
+    volatile int state;
+
+    @Test
+    void before() throws Exception {
+      start(
+          () -> {
+            state = 1;
+            state = 2;
+          });
+      for (int i = 0; i < 600 && state == 0; i++) {
+        Thread.sleep(100);
+      }
+      assertEquals(2, state);
+    }
+
+    @Test
+    void after() throws Exception {
+      start(
+          () -> {
+            state = 1;
+            state = 2;
+          });
+      for (int i = 0; i < 600 && state != 2; i++) {
+        Thread.sleep(100);
+      }
+      assertEquals(2, state);
+    }
+  }
+
+  // Fix: (story --max-stall 1s) raise the delay that was scheduled
+  public static class ScheduledTimeout {
+    private final CompletableFuture<String> answer = new CompletableFuture<>();
+
+    @Test
+    void before() throws Exception {
+      answer.orTimeout(100, TimeUnit.MILLISECONDS);
+      start(() -> answer.complete("a"));
+      answer.join();
+    }
+
+    @Test
+    void after() throws Exception {
+      answer.orTimeout(60_000, TimeUnit.MILLISECONDS);
+      start(() -> answer.complete("a"));
+      answer.join();
+    }
+  }
+
+  // Fix: (story --max-stall 1s) check and its update one atomic step
+  public static class SplitUpdate {
+    private final AtomicInteger count = new AtomicInteger();
+
+    @Test
+    void before() throws Exception {
+      Thread worker = start(() -> count.set(count.get() + 1));
+      Thread.sleep(20);
+      count.incrementAndGet();
+      worker.join();
+      assertEquals(2, count.get());
+    }
+
+    @Test
+    void after() throws Exception {
+      Thread worker = start(() -> count.incrementAndGet());
+      Thread.sleep(20);
+      count.incrementAndGet();
+      worker.join();
+      assertEquals(2, count.get());
+    }
+  }
+
+  // Fix: (story --weak-memory) declare ... broken volatile
+  public static class StaleField {
+    int data;
+    boolean broken;
+    volatile boolean repaired;
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            data = 1;
+            broken = true;
+          },
+          () -> assertTrue(!broken || data == 1));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            data = 1;
+            repaired = true;
+          },
+          () -> assertTrue(!repaired || data == 1));
+    }
+  }
+
+  // Fix: (story --weak-memory) access the element ... through an atomic array
+  public static class StaleElement {
+    int data;
+    final int[] broken = new int[1];
+    final AtomicIntegerArray repaired = new AtomicIntegerArray(1);
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            data = 1;
+            broken[0] = 1;
+          },
+          () -> assertTrue(broken[0] == 0 || data == 1));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            data = 1;
+            repaired.set(0, 1);
+          },
+          () -> assertTrue(repaired.get(0) == 0 || data == 1));
+    }
+  }
+
+  // Fix: (story --weak-memory) replace AtomicBoolean.setOpaque ... with setRelease
+  public static class WeakWrite {
+    int data;
+    final AtomicBoolean ready = new AtomicBoolean();
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            data = 1;
+            ready.setOpaque(true);
+          },
+          () -> assertTrue(!ready.get() || data == 1));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            data = 1;
+            ready.setRelease(true);
+          },
+          () -> assertTrue(!ready.get() || data == 1));
+    }
+  }
+
+  // Fix: (story --weak-memory) use the volatile form of
+  public static class WeakSwap {
+    int data;
+    final AtomicInteger ready = new AtomicInteger();
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            data = 1;
+            ready.compareAndExchangeAcquire(0, 1);
+          },
+          () -> assertTrue(ready.get() == 0 || data == 1));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            data = 1;
+            ready.compareAndExchange(0, 1);
+          },
+          () -> assertTrue(ready.get() == 0 || data == 1));
+    }
+  }
+
+  // Fix: (--twins) all callers share ... if the value belongs to one call
+  public static class SharedVariable extends InOrder {
+
+    @Test
+    void alone() {
+      assertEquals(1, Echo.ofVariable(1));
+    }
+
+    @Test
+    void before() {
+      both(() -> assertEquals(1, Echo.ofVariable(1)), () -> assertEquals(2, Echo.ofVariable(2)));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> assertEquals(1, Echo.ofVariableLocally(1)),
+          () -> assertEquals(2, Echo.ofVariableLocally(2)));
+    }
+  }
+
+  // Fix: (--twins) the object in ... create that object for each call
+  public static class SharedObject extends InOrder {
+
+    @Test
+    void alone() {
+      assertEquals(1, Echo.ofObject(1));
+    }
+
+    @Test
+    void before() {
+      both(() -> assertEquals(1, Echo.ofObject(1)), () -> assertEquals(2, Echo.ofObject(2)));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> assertEquals(1, Echo.ofObjectLocally(1)),
+          () -> assertEquals(2, Echo.ofObjectLocally(2)));
+    }
+  }
+
+  // Fix: (--twins) the request or prototype scope
+  public static class SharedBean extends InOrder {
+    private final Echo.Bean bean = new Echo.Bean();
+
+    @Test
+    void alone() {
+      assertEquals(1, bean.of(1));
+    }
+
+    @Test
+    void before() {
+      both(() -> assertEquals(1, bean.of(1)), () -> assertEquals(2, bean.of(2)));
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> assertEquals(1, new Echo.Bean().of(1)),
+          () -> assertEquals(2, new Echo.Bean().of(2)));
+    }
+  }
+
+  // Fix: this static field ... use a ThreadLocal or
+  public static class StaticOwnObjects {
+    static Box current;
+    static final ThreadLocal<Box> OWN = new ThreadLocal<>();
+
+    @Test
+    void before() {
+      twice(() -> current = new Box());
+    }
+
+    @Test
+    void after() {
+      twice(
+          () -> {
+            Box box = new Box();
+            OWN.set(box);
+            assertSame(box, OWN.get());
+          });
+    }
+  }
+
+  // Fix: (explore --test-code classes) If the threads may overlap
+  public static class SleepBeforeMainCode {
+    private final Echo.Bean bean = new Echo.Bean();
+
+    @Test
+    void before() throws Exception {
+      Thread worker = start(() -> bean.of(1));
+      Thread.sleep(20);
+      assertEquals(2, bean.of(2));
+    }
+
+    @Test
+    void after() throws Exception {
+      Thread worker = start(() -> bean.of(1));
+      worker.join();
+      assertEquals(2, bean.of(2));
+    }
+  }
+
+  // Fix: (--verbose) wait for the thread that it starts
+  public static class OutlivingThread extends InOrder {
+    static int result;
+    static int leftOver;
+    private final AtomicBoolean isDone = new AtomicBoolean();
+
+    void work() {
+      result = 1;
+      leftOver = 1;
+      isDone.setOpaque(true);
+    }
+
+    @Test
+    void later() {
+      leftOver = 0;
+    }
+
+    @Test
+    void before() {
+      start(this::work);
+      while (!isDone.getOpaque()) {
+        Thread.yield();
+      }
+      assertEquals(1, result);
+    }
+
+    @Test
+    void after() throws Exception {
+      start(this::work).join();
+      assertEquals(1, result);
+      later();
+    }
+  }
+
+  // Fix: (story) Check that its signal to stop cannot be lost
+  public static class LostSignal {
+    volatile boolean isRunning;
+    private final Semaphore wakeUp = new Semaphore(0);
+
+    void serve() {
+      while (isRunning) {
+        wakeUp.acquireUninterruptibly();
+      }
+    }
+
+    @Test
+    void before() {
+      isRunning = true;
+      start(this::serve);
+      wakeUp.release();
+      isRunning = false;
+    }
+
+    @Test
+    void after() {
+      isRunning = true;
+      start(this::serve);
+      isRunning = false;
+      wakeUp.release();
+    }
+  }
+
+  /** A race is reported once, so the first test that has it decides its advice. */
+  @TestMethodOrder(MethodOrderer.MethodName.class)
+  abstract static class InOrder {}
 }

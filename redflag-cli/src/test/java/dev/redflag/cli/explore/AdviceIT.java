@@ -1,6 +1,7 @@
 package dev.redflag.cli.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.redflag.analysis.explore.ExploredTest;
@@ -8,15 +9,15 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.cli.FrameworkJars;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -29,31 +30,57 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 class AdviceIT {
-  private static final Pattern CASE =
-      Pattern.compile("// Fix: (?:\\((scan|--\\w+)\\) )?(.*)\\s+public static class (\\w+)");
-
   @TempDir Path directory;
 
   @TestFactory
   Stream<DynamicTest> theAdviceRepairsTheBug() throws IOException {
-    Path classes = directory.resolve("classes");
-    Path repairs = Exploring.SOURCES.resolve("advice/Repairs.java");
-    List<Path> sources = List.of(repairs, Exploring.SOURCES.resolve("context/RunTests.java"));
-    Javac.compile(Jdk.running(), sources, classes, "-g", "-nowarn", "-cp", Exploring.junit());
-    Exploring user = new Exploring(Jdk.running(), directory, classes);
-    user.redflag("scan", "--json", "run.json", classes.toString());
-    List<Candidate> candidates = user.run().openCandidates();
-    String source = Files.readString(repairs);
-    return CASE.matcher(source)
-        .results()
-        .filter(one -> one.group(3).matches(System.getProperty("redflag.advice", ".*")))
-        .map(one -> dynamicTest(one.group(3), () -> check(user, one, candidates)));
+    return testsOf(Jdk.running(), "Repairs");
   }
 
-  private static void check(Exploring user, MatchResult one, List<Candidate> candidates)
+  @TestFactory
+  Stream<DynamicTest> theAdviceForNewerApisRepairsTheBug() throws IOException {
+    Optional<Jdk> newer = Jdk.all().stream().filter(jdk -> jdk.feature() >= 22).findFirst();
+    assumeTrue(newer.isPresent(), "needs JDK 22 or later");
+    return testsOf(newer.get(), "NewerRepairs");
+  }
+
+  private Stream<DynamicTest> testsOf(Jdk jdk, String file) throws IOException {
+    Path classes = directory.resolve("classes");
+    Path main = directory.resolve("main");
+    Javac.compile(jdk, List.of(Exploring.SOURCES.resolve("advice/Echo.java")), main, "-g");
+    String libraries =
+        String.join(
+            File.pathSeparator,
+            main.toString(),
+            LibraryAdviceIT.buildLibrary(directory),
+            FrameworkJars.of("mockito"));
+    List<Path> sources =
+        Stream.of("advice/" + file, "advice/Repairs", "context/RunTests")
+            .distinct()
+            .map(name -> Exploring.SOURCES.resolve(name + ".java"))
+            .toList();
+    Javac.compile(
+        jdk,
+        sources,
+        classes,
+        "-g",
+        "-nowarn",
+        "-cp",
+        libraries + File.pathSeparator + Exploring.junit());
+    Exploring user = new Exploring(jdk, directory, classes);
+    user.redflag("scan", "--json", "run.json", classes.toString());
+    List<Candidate> candidates = user.run().openCandidates();
+    return AdviceCase.readAll(file).stream()
+        .filter(one -> one.name().matches(System.getProperty("redflag.advice", ".*")))
+        .map(one -> dynamicTest(one.name(), () -> check(user, libraries, one, candidates)));
+  }
+
+  private static void check(
+      Exploring user, String libraries, AdviceCase one, List<Candidate> candidates)
       throws IOException {
-    String type = "Repairs$" + one.group(3);
-    Outcome outcome = user.test("--explore --schedules 200 --seed 1", type);
+    String type = one.file() + '$' + one.name();
+    String options = one.source().startsWith("--") ? "" : one.source().replaceFirst("^\\w+", "");
+    Outcome outcome = user.test("--explore --schedules 200 --seed 1" + options, type, libraries);
     Run run = user.run();
 
     assertThat(outcome.stdout())
@@ -67,14 +94,21 @@ class AdviceIT {
     if (outcome.stdout().contains("silenced()")) {
       assertThat(run.failures()).extracting(Failure::test).contains(type + "#silenced");
     }
-    if (one.group(1) != null && one.group(1).startsWith("--")) {
-      user.test(one.group(1), type); // This analysis does not run under exploration.
+    if (one.source().startsWith("--")) {
+      user.test(one.source(), type, libraries); // This analysis does not run under exploration.
       run = user.run();
     }
-    Stream<String> fixes =
-        !"scan".equals(one.group(1))
-            ? run.findings().stream().map(Advice::of)
-            : candidates.stream().filter(c -> c.className().equals(type)).map(Candidate::fix);
-    assertThat(fixes).anyMatch(fix -> fix.contains(one.group(2)), one.group(2));
+    Stream<String> fixes = run.findings().stream().map(Advice::of);
+    if (one.source().startsWith("story")) {
+      fixes =
+          run.failures().stream()
+              .flatMap(
+                  failure -> Stream.concat(failure.details().stream(), failure.notes().stream()));
+    } else if (one.source().equals("scan")) {
+      fixes = candidates.stream().filter(c -> c.className().equals(type)).map(Candidate::fix);
+    }
+    assertThat(fixes)
+        .as(type)
+        .anyMatch(fix -> one.quotes().stream().allMatch(fix::contains), one.quotes().toString());
   }
 }

@@ -47,14 +47,16 @@ public record Exploring(Jdk jdk, Path directory, Path classes) {
   }
 
   /** Runs JUnit classes. The words of the second text are JVM options and then class names. */
-  public Outcome test(String options, String classNames) {
+  public Outcome test(String options, String classNames, String... libraries) {
     List<String> words = new ArrayList<>(List.of("run", "--json", "run.json"));
     words.addAll(Stream.of(options.split(" ", -1)).filter(word -> !word.isEmpty()).toList());
     words.addAll(
         List.of("--", jdk.java().toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     List<String> given = List.of(classNames.split(" ", -1));
     words.addAll(given.stream().filter(word -> word.startsWith("-")).toList());
-    words.addAll(List.of("-cp", classes + File.pathSeparator + junit(), "RunTests"));
+    List<String> classPath = new ArrayList<>(List.of(classes.toString(), junit()));
+    classPath.addAll(List.of(libraries));
+    words.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), "RunTests"));
     words.addAll(given.stream().filter(word -> !word.startsWith("-")).toList());
     return redflag(words.toArray(new String[0]));
   }

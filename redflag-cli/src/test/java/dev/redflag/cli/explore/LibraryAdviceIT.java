@@ -15,17 +15,28 @@ import org.junit.jupiter.api.io.TempDir;
 class LibraryAdviceIT {
   @TempDir Path directory;
 
-  @Test
-  void theCallerIsToldToLockOnlyIfTheClassIsNotMeantToBeShared() {
-    Path sources = Exploring.SOURCES.resolve("library");
+  /** Returns the path of the library's jar. */
+  static String buildLibrary(Path directory) {
     Path library = directory.resolve("library");
-    Path classes = directory.resolve("classes");
     String jar = directory.resolve("library.jar").toString();
-    Javac.compile(Jdk.running(), List.of(sources.resolve("Library.java")), library);
+    Javac.compile(
+        Jdk.running(), List.of(Exploring.SOURCES.resolve("library/Library.java")), library);
     ToolProvider archiver = ToolProvider.findFirst("jar").orElseThrow();
     assertThat(archiver.run(System.out, System.err, "cf", jar, "-C", library.toString(), "."))
         .isZero();
-    Javac.compile(Jdk.running(), List.of(sources.resolve("Caller.java")), classes, "-cp", jar);
+    return jar;
+  }
+
+  @Test
+  void theCallerIsToldToLockOnlyIfTheClassIsNotMeantToBeShared() {
+    Path classes = directory.resolve("classes");
+    String jar = buildLibrary(directory);
+    Javac.compile(
+        Jdk.running(),
+        List.of(Exploring.SOURCES.resolve("library/Caller.java")),
+        classes,
+        "-cp",
+        jar);
 
     String java = Jdk.running().java().toString();
     String report =
