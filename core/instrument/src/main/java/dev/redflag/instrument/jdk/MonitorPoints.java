@@ -1,10 +1,18 @@
 package dev.redflag.instrument.jdk;
 
 import dev.redflag.instrument.config.StateMethods;
+import dev.redflag.instrument.weave.calls.state.StateCall;
+import dev.redflag.instrument.weave.emit.Arguments;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Weaves the monitors of a JDK class that is documented as synchronized, and what such a class
@@ -106,7 +114,7 @@ final class MonitorPoints extends MethodVisitor {
     if (number == 0) {
       super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
     } else {
-      wrapped(new Passed(descriptor, number, spare), opcode, owner, name);
+      wrapped(new MethodInsnNode(opcode, owner, name, descriptor), number);
     }
   }
 
@@ -123,110 +131,67 @@ final class MonitorPoints extends MethodVisitor {
     return text ? states.number("java/util/Collection", name, descriptor) : 0;
   }
 
-  /** The local variables that keep what the hooks around a call are given. */
-  private static final class Passed {
-    final String descriptor;
-    final Type[] arguments;
-    final Type result;
-    final int flags;
-    final int number;
-
-    /** Variables of the arguments, the receiver, the site, what is kept, and the result. */
-    final int[] locals;
-
-    final int receiver;
-    final int site;
-    final int kept;
-    final int returned;
-
-    Passed(String descriptor, int flags, int free) {
-      this.descriptor = descriptor;
-      this.flags = flags;
-      arguments = Type.getArgumentTypes(descriptor);
-      result = Type.getReturnType(descriptor);
-      number = flags & ~StateMethods.FLAGS;
-      locals = new int[arguments.length];
-      int local = free;
-      for (int i = 0; i < arguments.length; i++) {
-        locals[i] = local;
-        local += arguments[i].getSize();
-      }
-      receiver = local;
-      site = local + 1;
-      kept = local + 2;
-      returned = local + 4; // what is kept may be a long
-    }
-
-    boolean has(int flag) {
-      return (flags & flag) != 0;
-    }
-  }
-
   /** Passes a call on, with the hooks of a call of the program around it. */
-  private void wrapped(Passed call, int opcode, String owner, String name) {
-    for (int i = call.arguments.length - 1; i >= 0; i--) { //  receiver a b
-      mv.visitVarInsn(call.arguments[i].getOpcode(Opcodes.ISTORE), call.locals[i]);
-    } //                                                       receiver
-    mv.visitVarInsn(Opcodes.ASTORE, call.receiver); //
-    HookCalls.self(mv, isStatic); //                           self
-    if (handsOut(name)) {
-      mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-      HookCalls.push(mv, call.number); //                      self receiver number
-      HookCalls.hook(mv, "stateIterated", "(Ljava/lang/Object;Ljava/lang/Object;I)V");
+  private void wrapped(MethodInsnNode insn, int entry) {
+    int receiver = spare + Arguments.sizeOf(insn.desc);
+    VarInsnNode site = new VarInsnNode(Opcodes.ILOAD, receiver + 1);
+    int number = entry & ~StateMethods.FLAGS;
+    StateCall call =
+        new StateCall(
+            insn, entry, number, site, receiver - 1, receiver, receiver + 2, receiver + 4);
+    InsnList code = new InsnList();
+    code.add(insn);
+    Emitter before = Emitter.before(code, insn); // receiver a b
+    Emitter after = Emitter.after(code, insn); // [result]
+    Arguments.store(before, call.arguments(), spare);
+    before.local(Opcodes.ASTORE, receiver);
+    before.add(isStatic ? new InsnNode(Opcodes.ACONST_NULL) : new VarInsnNode(Opcodes.ALOAD, 0));
+    if (handsOut(insn.name)) {
+      before.local(Opcodes.ALOAD, receiver).push(number); // self receiver number
+      before.call(Hooks.STATE_ITERATED);
     } else {
-      HookCalls.hook(mv, "stateSite", "(Ljava/lang/Object;)I");
-      mv.visitVarInsn(Opcodes.ISTORE, call.site); //
-      arguments(call, owner, name);
-      before(call);
+      before.call(Hooks.STATE_SITE).local(Opcodes.ISTORE, site.var);
+      int[] numbers = states.arguments(insn.owner, insn.name, insn.desc);
+      if (numbers != null) {
+        arguments(before, call, numbers, site.var);
+        looked(after, call, numbers[0]);
+      }
+      call.emitBefore(before.local(Opcodes.ALOAD, receiver), null);
     }
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver); //          receiver
-    for (int i = 0; i < call.arguments.length; i++) {
-      mv.visitVarInsn(call.arguments[i].getOpcode(Opcodes.ILOAD), call.locals[i]);
-    } //                                                       receiver a b
-    boolean isInterface = opcode == Opcodes.INVOKEINTERFACE;
-    super.visitMethodInsn(opcode, owner, name, call.descriptor, isInterface);
-    if (!handsOut(name)) {
-      looked(call, owner, name);
+    before.local(Opcodes.ALOAD, receiver);
+    Arguments.load(before, call.arguments(), receiver); // receiver a b
+    if (call.has(StateMethods.AFTER)) {
+      call.emitAfter(after);
     }
-    if (call.has(StateMethods.AFTER)) { //                     [result]
-      after(call);
-    }
+    code.accept(mv);
   }
 
   /** What the outcome tells that the call did to its argument. */
-  private void looked(Passed call, String owner, String name) {
-    int[] numbers = states.arguments(owner, name, call.descriptor);
-    if (numbers == null || (numbers[0] & StateMethods.LOOKED) == 0) {
+  private static void looked(Emitter after, StateCall call, int entry) {
+    if ((entry & StateMethods.LOOKED) == 0) {
       return;
     }
-    mv.visitInsn(Opcodes.DUP); //                              result result
-    mv.visitVarInsn(Opcodes.ISTORE, call.returned);
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    mv.visitVarInsn(Opcodes.ALOAD, call.locals[0]);
-    mv.visitVarInsn(Opcodes.ILOAD, call.returned);
-    HookCalls.push(mv, numbers[0] & ~StateMethods.FLAGS);
-    mv.visitVarInsn(Opcodes.ILOAD, call.kept); //              receiver argument result number site
-    HookCalls.hook(mv, "stateLooked", "(Ljava/lang/Object;Ljava/lang/Object;III)V");
+    after.op(Opcodes.DUP).local(Opcodes.ISTORE, call.resultLocal()); // result
+    after.local(Opcodes.ALOAD, call.receiverLocal()).local(Opcodes.ALOAD, call.argumentLocal());
+    after.local(Opcodes.ILOAD, call.resultLocal()).push(entry & ~StateMethods.FLAGS);
+    after.local(Opcodes.ILOAD, call.snapshotLocal()); // receiver argument result number site
+    after.call(Hooks.STATE_LOOKED);
   }
 
   /** What the call does to its arguments, under the locks that are held by now. */
-  private void arguments(Passed call, String owner, String name) {
-    int[] numbers = states.arguments(owner, name, call.descriptor);
-    if (numbers == null) {
-      return;
-    }
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    HookCalls.push(mv, states.numberOfAny(name, call.descriptor));
-    mv.visitVarInsn(Opcodes.ILOAD, call.site); //              receiver number site
-    HookCalls.hook(mv, "stateArguments", "(Ljava/lang/Object;II)I");
-    mv.visitVarInsn(Opcodes.ISTORE, call.kept);
-    for (int i = 0; i < call.arguments.length; i++) {
+  private void arguments(Emitter before, StateCall call, int[] numbers, int site) {
+    Type[] arguments = call.arguments();
+    before.local(Opcodes.ALOAD, call.receiverLocal());
+    before.push(states.numberOfAny(call.insn().name, call.insn().desc));
+    before.local(Opcodes.ILOAD, site); // receiver number site
+    before.call(Hooks.STATE_ARGUMENTS).local(Opcodes.ISTORE, call.snapshotLocal());
+    for (int i = 0; i < arguments.length; i++) {
       int flags = numbers[i] & StateMethods.FLAGS;
       if (numbers[i] != 0 && (flags == 0 || flags == StateMethods.LOOKED)) {
-        mv.visitVarInsn(Opcodes.ALOAD, call.locals[i]);
-        HookCalls.push(mv, numbers[i] & ~flags);
-        mv.visitVarInsn(Opcodes.ILOAD, call.kept); //          argument number site
-        HookCalls.hook(mv, "stateCall", "(Ljava/lang/Object;II)V");
+        before.local(Opcodes.ALOAD, Arguments.localOf(i, arguments, call.receiverLocal()));
+        before.push(numbers[i] & ~flags);
+        before.local(Opcodes.ILOAD, call.snapshotLocal()); // argument number site
+        before.call(Hooks.STATE_CALL);
       }
     }
   }
@@ -237,128 +202,6 @@ final class MonitorPoints extends MethodVisitor {
       case "iterator", "listIterator", "spliterator", "stream", "parallelStream" -> true;
       default -> false;
     };
-  }
-
-  /** The hooks around a call that is about the value under a key. */
-  private void keyedBefore(Passed call) {
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    key(call);
-    pushSite(call); //                                         receiver key number site
-    if (call.has(StateMethods.AFTER)) {
-      HookCalls.hook(mv, "stateValueCount", "(Ljava/lang/Object;Ljava/lang/Object;II)J");
-      mv.visitVarInsn(Opcodes.LSTORE, call.kept);
-    } else {
-      HookCalls.hook(mv, "stateValue", "(Ljava/lang/Object;Ljava/lang/Object;II)V");
-    }
-  }
-
-  private void keyedAfter(Passed call) {
-    if (call.result != Type.VOID_TYPE) {
-      mv.visitInsn(Opcodes.DUP);
-      mv.visitVarInsn(call.result.getOpcode(Opcodes.ISTORE), call.returned);
-    }
-    boolean isObject = call.result.getSort() >= Type.ARRAY;
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    key(call);
-    if (isObject) {
-      mv.visitVarInsn(Opcodes.ALOAD, call.returned);
-    } else {
-      mv.visitInsn(Opcodes.ACONST_NULL);
-    }
-    if (isObject || call.result == Type.VOID_TYPE) {
-      mv.visitInsn(Opcodes.ICONST_0);
-    } else {
-      mv.visitVarInsn(Opcodes.ILOAD, call.returned);
-    }
-    mv.visitVarInsn(Opcodes.LLOAD, call.kept);
-    pushSite(call); //              receiver key object told kept number site
-    HookCalls.hook(
-        mv, "stateValueReturned", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;IJII)V");
-  }
-
-  private void key(Passed call) {
-    if (call.arguments.length == 0) {
-      mv.visitInsn(Opcodes.ACONST_NULL);
-    } else {
-      mv.visitVarInsn(Opcodes.ALOAD, call.locals[0]);
-    }
-  }
-
-  private void before(Passed call) {
-    if (call.has(StateMethods.KEYED)) {
-      keyedBefore(call);
-      return;
-    }
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    if (call.has(StateMethods.INDEXED)) {
-      mv.visitVarInsn(Opcodes.ILOAD, call.locals[0]);
-    }
-    pushSite(call);
-    if (call.has(StateMethods.MOVED)) { //                     receiver number site
-      HookCalls.hook(mv, "stateChanging", "(Ljava/lang/Object;II)Ljava/lang/Object;");
-      mv.visitVarInsn(Opcodes.ASTORE, call.kept);
-    } else if (call.has(StateMethods.COUNTED)) {
-      HookCalls.hook(mv, "stateCount", "(Ljava/lang/Object;II)I");
-      mv.visitVarInsn(Opcodes.ISTORE, call.kept);
-    } else if (call.has(StateMethods.INDEXED)) { //            receiver index number site
-      HookCalls.hook(mv, "stateCall", "(Ljava/lang/Object;III)V");
-    } else {
-      HookCalls.hook(mv, "stateCall", "(Ljava/lang/Object;II)V");
-    }
-  }
-
-  private void after(Passed call) {
-    if (call.has(StateMethods.KEYED)) {
-      keyedAfter(call);
-      return;
-    }
-    if (call.has(StateMethods.RETURNED)) {
-      mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-      pushSite(call);
-      HookCalls.hook(mv, "stateReturned", "(Ljava/lang/Object;II)V");
-      return;
-    }
-    if (call.result != Type.VOID_TYPE) {
-      mv.visitInsn(Opcodes.DUP);
-      mv.visitVarInsn(call.result.getOpcode(Opcodes.ISTORE), call.returned);
-    }
-    mv.visitVarInsn(Opcodes.ALOAD, call.receiver);
-    if (call.has(StateMethods.MOVED)) {
-      mv.visitVarInsn(Opcodes.ALOAD, call.kept);
-      pushSite(call);
-      HookCalls.hook(mv, "stateChanged", "(Ljava/lang/Object;Ljava/lang/Object;II)V");
-    } else if (call.has(StateMethods.COUNTED)) {
-      if (call.result.getSort() >= Type.ARRAY) {
-        mv.visitVarInsn(Opcodes.ALOAD, call.returned);
-      } else {
-        mv.visitInsn(Opcodes.ACONST_NULL);
-      }
-      mv.visitVarInsn(Opcodes.ILOAD, call.kept);
-      pushSite(call);
-      HookCalls.hook(mv, "stateGrown", "(Ljava/lang/Object;Ljava/lang/Object;III)V");
-    } else if (call.result.getSort() >= Type.ARRAY) {
-      mv.visitVarInsn(Opcodes.ALOAD, call.returned);
-      pushSite(call);
-      HookCalls.hook(mv, "stateAfter", "(Ljava/lang/Object;Ljava/lang/Object;II)V");
-    } else {
-      if (call.arguments.length > 0 && call.arguments[0].getSort() >= Type.ARRAY) {
-        mv.visitVarInsn(Opcodes.ALOAD, call.locals[0]);
-      } else {
-        mv.visitInsn(Opcodes.ACONST_NULL);
-      }
-      if (call.result == Type.VOID_TYPE) {
-        mv.visitInsn(Opcodes.ICONST_0);
-      } else {
-        mv.visitVarInsn(Opcodes.ILOAD, call.returned);
-      }
-      pushSite(call);
-      HookCalls.hook(mv, "stateAfter", "(Ljava/lang/Object;Ljava/lang/Object;III)V");
-    }
-  }
-
-  private void pushSite(Passed call) {
-    HookCalls.push(mv, call.number);
-    mv.visitVarInsn(Opcodes.ILOAD, call.site);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.redflag.instrument.classfile.ClassContext;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.link.Placeholders;
 import dev.redflag.runtime.site.ClassRecord;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -133,8 +134,8 @@ public final class Emitter {
    * Calls a hook; where the method keeps the thread's state, its twin that takes it last, if there
    * is one.
    */
-  public Emitter call(Body body, Hooks hook) {
-    String twin = body.locals.thread() < 0 ? null : TWINS[hook.ordinal()];
+  public Emitter call(@Nullable Body body, Hooks hook) {
+    String twin = (body == null || body.locals.thread() < 0) ? null : TWINS[hook.ordinal()];
     return twin == null
         ? call(hook)
         : local(Opcodes.ALOAD, body.locals.thread())

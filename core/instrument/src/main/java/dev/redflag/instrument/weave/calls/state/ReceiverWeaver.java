@@ -1,58 +1,74 @@
 package dev.redflag.instrument.weave.calls.state;
 
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP2;
 import static org.objectweb.asm.Opcodes.DUP2_X1;
 import static org.objectweb.asm.Opcodes.DUP_X2;
-import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
 import dev.redflag.instrument.config.StateMethods;
+import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.weave.emit.Arguments;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
-import dev.redflag.instrument.weave.emit.Hooks;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Instruments a call whose effect on its receiver is known before the call. */
+/** Instruments a call that reads or writes the state of its receiver. */
 @NullMarked
 final class ReceiverWeaver {
   private ReceiverWeaver() {}
 
-  static void weave(Body body, StateCall call) {
-    Emitter before = Emitter.before(body.code, call.insn());
+  static void weave(Body body, MethodInsnNode insn, int entry, int number, int site) {
+    int end = body.locals.firstFree() + Arguments.sizeOf(insn.desc);
+    int receiver = end + StateCall.SPARE_LOCALS;
+    int snapshot = receiver + 1;
+    int result = snapshot + ((entry & StateMethods.KEYED) == 0 ? 1 : 2);
+    StateCall call =
+        new StateCall(
+            insn, entry, number, Instructions.push(site), end - 1, receiver, snapshot, result);
+    Emitter before = Emitter.before(body.code, insn); // receiver a b
+    if (tryCopyOperands(before, call)) {
+      call.emitWithOperands(before, body);
+      return;
+    }
     Type[] arguments = call.arguments();
-    if (call.has(StateMethods.INDEXED)) {
-      weaveIndexed(body, before, call, arguments);
-      return;
+    Arguments.store(before, arguments, body.locals.firstFree());
+    before.op(DUP); // receiver receiver
+    if (call.has(StateMethods.AFTER)) {
+      before.local(ASTORE, receiver).local(ALOAD, receiver);
     }
-    int slots = Arguments.sizeOf(call.insn().desc);
-    if (slots > 2) {
-      int end = Arguments.store(before, arguments, body.locals.firstFree()); // receiver
-      StateCall.emitAccess(body, before.op(DUP), call.number(), call.site()); // receiver
-      Arguments.load(before, arguments, end); // receiver a b c
-      return;
+    call.emitBefore(before, body); // receiver
+    Arguments.load(before, arguments, end); // receiver a b
+    if (call.has(StateMethods.AFTER)) {
+      if (!call.has(StateMethods.KEYED) && ThrowingCallWeaver.mayChangeAndThrow(body, insn)) {
+        int copy = call.has(StateMethods.MOVED) ? snapshot : -1;
+        ThrowingCallWeaver.weave(body, insn, receiver, copy, result + 1, number, site);
+      }
+      call.emitAfter(Emitter.after(body.code, insn));
     }
-    switch (slots) {
-      case 0 -> before.op(DUP); // receiver receiver
-      case 1 -> before.op(DUP2).op(POP); // receiver a receiver
-      default -> before.op(DUP2_X1).op(POP2).op(DUP_X2); // receiver a b receiver
-    }
-    StateCall.emitAccess(body, before, call.number(), call.site());
   }
 
-  /** Instruments a call whose first argument is an index, which the hook receives. */
-  private static void weaveIndexed(Body body, Emitter before, StateCall call, Type[] arguments) {
-    if (arguments.length == 1) {
-      before.op(DUP2); // receiver i receiver i
-      before.push(call.number()).push(call.site()).call(body, Hooks.STATE_CALL_AT);
-      return;
+  /** Copies the hook's operands within the stack, and returns false if the call needs locals. */
+  private static boolean tryCopyOperands(Emitter before, StateCall call) {
+    int slots = Arguments.sizeOf(call.insn().desc);
+    boolean passesArgument = call.has(StateMethods.KEYED | StateMethods.INDEXED);
+    if (call.has(StateMethods.AFTER) || (passesArgument ? slots != 1 : slots > 2)) {
+      return false;
     }
-    int end = Arguments.store(before, arguments, body.locals.firstFree());
-    before.op(DUP).local(ILOAD, end - 1); // receiver receiver i
-    before.push(call.number()).push(call.site()).call(body, Hooks.STATE_CALL_AT);
-    Arguments.load(before, arguments, end); // receiver i a
+    if (passesArgument) {
+      before.op(DUP2); // receiver a receiver a
+    } else if (slots == 0) {
+      before.op(DUP); // receiver receiver
+    } else if (slots == 1) {
+      before.op(DUP2).op(POP); // receiver a receiver
+    } else {
+      before.op(DUP2_X1).op(POP2).op(DUP_X2); // receiver a b receiver
+    }
+    return true;
   }
 }

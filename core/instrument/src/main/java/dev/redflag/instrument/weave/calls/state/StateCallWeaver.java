@@ -72,13 +72,6 @@ public final class StateCallWeaver {
       return;
     }
     int number = StateCall.numberOf(entry) | (special ? StateMethods.EXACT : 0);
-    StateCall call = new StateCall(insn, entry, number, site);
-    if (call.has(StateMethods.KEYED)) {
-      KeyedCallWeaver.weave(body, call);
-    } else if (call.has(StateMethods.AFTER)) {
-      OutcomeWeaver.weave(body, call);
-    } else {
-      ReceiverWeaver.weave(body, call);
-    }
+    ReceiverWeaver.weave(body, insn, entry, number, site);
   }
 }
