@@ -4,14 +4,13 @@ import dev.redflag.happensbefore.ArrayEffect;
 import dev.redflag.happensbefore.ArrayEffect.Kind;
 import dev.redflag.happensbefore.ArrayEffect.Range;
 import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
 import dev.redflag.runtime.jdk.arrays.RangeForm;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -72,9 +71,7 @@ final class LockedArrayPoints {
       }
     }
     if (isSynchronized) {
-      InsnList code = new InsnList();
-      taken(code, 0);
-      method.instructions.insert(code);
+      taken(Emitter.atStart(method.instructions), 0);
     }
   }
 
@@ -97,44 +94,36 @@ final class LockedArrayPoints {
         || next(count) != Opcodes.IRETURN) {
       return;
     }
-    InsnList code = new InsnList();
-    MethodVisitor v = emitter(code); //                                lock
-    v.visitInsn(Opcodes.DUP);
-    v.visitVarInsn(Opcodes.ILOAD, count.var);
-    v.visitInsn(Opcodes.SWAP); //                                      lock count lock
-    v.visitVarInsn(Opcodes.ALOAD, local(effect.range().array())); //   lock count lock array
-    HookCalls.hook(v, "lockedEnded", "(ILjava/lang/Object;Ljava/lang/Object;)V");
-    method.instructions.insertBefore(unlock, code);
+    Emitter v = Emitter.before(method.instructions, unlock); // lock
+    v.op(Opcodes.DUP);
+    v.local(Opcodes.ILOAD, count.var);
+    v.op(Opcodes.SWAP); //                                      lock count lock
+    v.local(Opcodes.ALOAD, local(effect.range().array())); //   lock count lock array
+    v.call(Hooks.LOCKED_ENDED);
   }
 
   /** Weaves the taking of a monitor. */
   private void taken(AbstractInsnNode enter) { //             monitor
     int monitor = method.maxLocals + SPARE;
-    InsnList kept = new InsnList();
-    kept.add(new InsnNode(Opcodes.DUP)); //                   monitor monitor
-    kept.add(new VarInsnNode(Opcodes.ASTORE, monitor)); //    monitor
-    method.instructions.insertBefore(enter, kept);
-    InsnList code = new InsnList(); //
-    taken(code, monitor);
-    method.instructions.insert(enter, code);
+    Emitter.before(method.instructions, enter).op(Opcodes.DUP).local(Opcodes.ASTORE, monitor);
+    taken(Emitter.after(method.instructions, enter), monitor);
   }
 
-  private void taken(InsnList code, int monitor) {
+  private void taken(Emitter v, int monitor) {
     Range range = effect.range();
-    MethodVisitor v = emitter(code);
-    v.visitVarInsn(Opcodes.ALOAD, local(range.array())); //   array
+    v.local(Opcodes.ALOAD, local(range.array())); //   array
     push(v, range.a()); //                                    array from
     if (effect.kind() == Kind.READ) {
       if (range.form() == RangeForm.WHOLE) {
-        HookCalls.push(v, LockedArrays.WHOLE);
+        v.push(LockedArrays.WHOLE);
       } else {
         push(v, range.b());
       } //                                                    array from count
-      v.visitVarInsn(Opcodes.ALOAD, monitor);
-      HookCalls.hook(v, "lockedRead", "(Ljava/lang/Object;IILjava/lang/Object;)V");
+      v.local(Opcodes.ALOAD, monitor);
+      v.call(Hooks.LOCKED_READ);
     } else {
-      v.visitVarInsn(Opcodes.ALOAD, monitor); //              array from monitor
-      HookCalls.hook(v, "lockedBegun", "(Ljava/lang/Object;ILjava/lang/Object;)V");
+      v.local(Opcodes.ALOAD, monitor); //              array from monitor
+      v.call(Hooks.LOCKED_BEGUN);
     }
     woven = true;
   }
@@ -151,51 +140,42 @@ final class LockedArrayPoints {
       return;
     }
     Range range = effect.range();
-    InsnList code = new InsnList();
-    MethodVisitor v = emitter(code); //                       [result] [monitor]
+    Emitter v = Emitter.before(method.instructions, at); // [result] [monitor]
     boolean told = range.needsResult();
     if (told && inBlock) {
-      v.visitInsn(Opcodes.DUP2); //                           result monitor result monitor
+      v.op(Opcodes.DUP2); //                           result monitor result monitor
     } else if (told) {
-      v.visitInsn(Opcodes.DUP);
-      v.visitVarInsn(Opcodes.ALOAD, 0); //                    result result monitor
+      v.op(Opcodes.DUP);
+      v.local(Opcodes.ALOAD, 0); //                    result result monitor
     } else {
       if (range.form() == RangeForm.AT_SPAN) {
         push(v, range.c());
         push(v, range.b());
-        v.visitInsn(Opcodes.ISUB);
+        v.op(Opcodes.ISUB);
       } else {
         push(v, range.b());
       }
-      v.visitVarInsn(Opcodes.ALOAD, 0); //                    count monitor
+      v.local(Opcodes.ALOAD, 0); //                    count monitor
     }
-    v.visitVarInsn(Opcodes.ALOAD, local(range.array())); //   … count monitor array
+    v.local(Opcodes.ALOAD, local(range.array())); //   … count monitor array
     if (opcode == Opcodes.ARETURN) {
-      HookCalls.hook(v, "lockedShown", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)V");
+      v.call(Hooks.LOCKED_SHOWN);
     } else {
-      HookCalls.hook(v, "lockedEnded", "(ILjava/lang/Object;Ljava/lang/Object;)V");
+      v.call(Hooks.LOCKED_ENDED);
     }
-    method.instructions.insertBefore(at, code);
   }
 
   private int local(int argument) {
     return HookCalls.local(false, types, argument);
   }
 
-  private void push(MethodVisitor v, int argument) {
+  private void push(Emitter v, int argument) {
     if (argument == ArrayEffect.ZERO) {
-      HookCalls.push(v, 0);
+      v.push(0);
     } else if (argument == ArrayEffect.SIZE) {
-      HookCalls.push(v, LockedArrays.SIZE);
+      v.push(LockedArrays.SIZE);
     } else {
-      v.visitVarInsn(Opcodes.ILOAD, local(argument));
+      v.local(Opcodes.ILOAD, local(argument));
     }
-  }
-
-  /** A visitor that adds to a list. */
-  private static MethodVisitor emitter(InsnList code) {
-    MethodNode node = new MethodNode(Opcodes.ASM9);
-    node.instructions = code;
-    return node;
   }
 }

@@ -2,11 +2,15 @@ package dev.redflag.instrument.jdk;
 
 import dev.redflag.happensbefore.MethodPattern;
 import dev.redflag.happensbefore.Point;
+import dev.redflag.instrument.flow.Operands;
+import dev.redflag.instrument.weave.emit.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Weaves rules at places inside of a method, and marks the calls that may lead from a muted method
@@ -181,27 +185,13 @@ final class PointWeaver extends MethodVisitor {
   /** Copies the operands of a call to spare locals; returns the next one that is free. */
   private int spill(int opcode, String descriptor) {
     Type[] arguments = Type.getArgumentTypes(descriptor);
-    int[] locals = new int[arguments.length];
-    int next = spare;
-    int receiver = -1;
-    if (opcode != Opcodes.INVOKESTATIC) {
-      receiver = next++;
+    if (opcode == Opcodes.INVOKESTATIC) {
+      Operands.below(arguments, spare).accept(mv);
+      return spare + Arguments.sizeOf(descriptor);
     }
-    for (int i = 0; i < arguments.length; i++) {
-      locals[i] = next;
-      next += arguments[i].getSize();
-    }
-    for (int i = arguments.length - 1; i >= 0; i--) {
-      mv.visitVarInsn(arguments[i].getOpcode(Opcodes.ISTORE), locals[i]);
-    }
-    if (receiver >= 0) {
-      mv.visitInsn(Opcodes.DUP);
-      mv.visitVarInsn(Opcodes.ASTORE, receiver);
-    }
-    for (int i = 0; i < arguments.length; i++) {
-      mv.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), locals[i]);
-    }
-    return next;
+    VarInsnNode storeReceiver = new VarInsnNode(Opcodes.ASTORE, spare);
+    Operands.below(arguments, spare + 1, new InsnNode(Opcodes.DUP), storeReceiver).accept(mv);
+    return spare + 1 + Arguments.sizeOf(descriptor);
   }
 
   private void operandHook(ClassRules.PointRule p, int opcode, String descriptor) {

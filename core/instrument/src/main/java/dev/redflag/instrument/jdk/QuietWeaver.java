@@ -4,6 +4,8 @@ import dev.redflag.happensbefore.QuietClasses;
 import dev.redflag.instrument.classfile.MethodPatch;
 import dev.redflag.instrument.flow.FrameLocals;
 import dev.redflag.instrument.flow.Instructions;
+import dev.redflag.instrument.weave.emit.Emitter;
+import dev.redflag.instrument.weave.emit.Hooks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,12 +15,10 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Mutes the calls that a quiet class makes: around each stand two hooks, the first of which returns
@@ -125,13 +125,10 @@ final class QuietWeaver {
       around(call, last);
     }
     for (LabelNode handler : handlers) {
-      code.insert(frameAt(handler), unmute());
+      unmute(Emitter.after(code, frameAt(handler)));
     }
     tellFrames();
-    InsnList start = new InsnList();
-    start.add(new InsnNode(Opcodes.ICONST_M1));
-    start.add(new VarInsnNode(Opcodes.ISTORE, kept));
-    code.insert(start);
+    Emitter.atStart(code).push(-1).local(Opcodes.ISTORE, kept);
     end(last);
   }
 
@@ -139,27 +136,13 @@ final class QuietWeaver {
     InsnList code = method.instructions;
     LabelNode from = new LabelNode();
     LabelNode to = new LabelNode();
-    InsnList before = new InsnList();
-    before.add(hook("mute", "()I"));
-    before.add(new VarInsnNode(Opcodes.ISTORE, kept));
-    before.add(from);
-    code.insertBefore(call, before);
-    InsnList after = new InsnList();
-    after.add(to);
-    after.add(unmute());
-    code.insert(call, after);
+    Emitter.before(code, call).call(Hooks.MUTE).local(Opcodes.ISTORE, kept).add(from);
+    unmute(Emitter.after(code, call).add(to));
     method.tryCatchBlocks.add(new TryCatchBlockNode(from, to, last, null));
   }
 
-  private InsnList unmute() {
-    InsnList code = new InsnList();
-    code.add(new VarInsnNode(Opcodes.ILOAD, kept));
-    code.add(hook("unmute", "(I)V"));
-    return code;
-  }
-
-  private static MethodInsnNode hook(String name, String descriptor) {
-    return new MethodInsnNode(Opcodes.INVOKESTATIC, HookCalls.HOOK, name, descriptor, false);
+  private Emitter unmute(Emitter emitter) {
+    return emitter.local(Opcodes.ILOAD, kept).call(Hooks.UNMUTE);
   }
 
   /**
@@ -192,7 +175,6 @@ final class QuietWeaver {
             locals.toArray(),
             1,
             new Object[] {Type.getInternalName(Throwable.class)}));
-    code.add(unmute());
-    code.add(new InsnNode(Opcodes.ATHROW));
+    unmute(Emitter.atEnd(code)).op(Opcodes.ATHROW);
   }
 }

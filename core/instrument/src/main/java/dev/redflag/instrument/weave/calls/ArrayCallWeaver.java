@@ -37,9 +37,6 @@ final class ArrayCallWeaver {
   private final ArrayMethods.Call call;
   private final Type[] arguments;
 
-  /** The local variable of each argument, from 1. */
-  private final int[] locals;
-
   /** Local variables of the receiver, the result and the copy of a range. */
   private final int receiver;
 
@@ -52,15 +49,9 @@ final class ArrayCallWeaver {
     this.insn = insn;
     this.call = call;
     arguments = Type.getArgumentTypes(insn.desc);
-    locals = new int[arguments.length + 1];
-    int local = body.locals.firstFree();
-    for (int i = arguments.length; i > 0; i--) {
-      locals[i] = local;
-      local += arguments[i - 1].getSize();
-    }
-    receiver = local;
-    result = local + 1;
-    copy = local + 2;
+    receiver = body.locals.firstFree() + Arguments.sizeOf(insn.desc);
+    result = receiver + 1;
+    copy = receiver + 2;
     site = body.callSite();
   }
 
@@ -89,9 +80,9 @@ final class ArrayCallWeaver {
       if (effect.before()) {
         elements(before, effect, call.numbers()[i]); //   receiver
       } else if (effect.lent()) {
-        before.local(ALOAD, locals[effect.range().array()]).push(site).call(Hooks.LENT);
+        before.local(ALOAD, local(effect.range().array())).push(site).call(Hooks.LENT);
       } else if (effect.kind() == Kind.CHANGE) {
-        before.local(ALOAD, locals[effect.range().array()]);
+        before.local(ALOAD, local(effect.range().array()));
         bounds(before, effect.range()); //                receiver array from to
         before.push(site).call(Hooks.CHANGING); //        receiver copy
         before.local(ASTORE, copy); //                    receiver
@@ -118,7 +109,7 @@ final class ArrayCallWeaver {
       case READ, WRITE -> {
         if (range.form() == RangeForm.SHOWN) {
           pushReceiver(after);
-          after.local(ALOAD, locals[range.array()]).local(ALOAD, result);
+          after.local(ALOAD, local(range.array())).local(ALOAD, result);
           pushEffect(after, number); //        receiver array result effect
           after.push(site).call(Hooks.SHOWN);
         } else {
@@ -126,21 +117,21 @@ final class ArrayCallWeaver {
         }
       }
       case CHANGE -> {
-        after.local(ALOAD, locals[range.array()]);
+        after.local(ALOAD, local(range.array()));
         pushInt(after, range.a());
         after.local(ALOAD, copy); //           array from copy
         after.push(site).call(Hooks.CHANGED);
       }
       case SEARCH -> {
-        after.local(ALOAD, locals[range.array()]);
+        after.local(ALOAD, local(range.array()));
         bounds(after, range);
         after.local(ILOAD, result); //         array from to result
         after.push(site).call(Hooks.SEARCHED);
       }
       case EQUALS, EQUALS_BY, DEEP_EQUALS, MISMATCH, ORDER -> {
-        after.local(ALOAD, locals[range.array()]);
+        after.local(ALOAD, local(range.array()));
         bounds(after, range); //               one from to
-        after.local(ALOAD, locals[effect.other().array()]);
+        after.local(ALOAD, local(effect.other().array()));
         bounds(after, effect.other()); //      one from to other from to
         after.local(ILOAD, result);
         after.push(Comparison.valueOf(effect.kind().name()).ordinal());
@@ -152,7 +143,7 @@ final class ArrayCallWeaver {
   private void elements(Emitter emitter, ArrayEffect effect, int number) {
     Range range = effect.range();
     pushReceiver(emitter);
-    emitter.local(ALOAD, locals[range.array()]); //       receiver array
+    emitter.local(ALOAD, local(range.array())); //       receiver array
     pushInt(emitter, range.a()); //                       receiver array a
     if (range.form() == RangeForm.AT_SPAN) {
       pushInt(emitter, range.c());
@@ -194,7 +185,12 @@ final class ArrayCallWeaver {
     } else if (argument == ArrayEffect.SIZE) {
       emitter.push(-1); // known inside of the lock alone
     } else {
-      emitter.local(ILOAD, argument == ArrayEffect.RESULT ? result : locals[argument]);
+      emitter.local(ILOAD, argument == ArrayEffect.RESULT ? result : local(argument));
     }
+  }
+
+  /** The local variable of an argument, from 1. */
+  private int local(int argument) {
+    return Arguments.localOf(argument - 1, arguments, receiver);
   }
 }

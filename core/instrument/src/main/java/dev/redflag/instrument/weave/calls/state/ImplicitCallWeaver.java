@@ -121,10 +121,9 @@ final class ImplicitCallWeaver {
     }
     Emitter before = Emitter.before(body.code, insn); // a b c
     int end = Arguments.store(before, arguments, body.locals.firstFree());
-    int local = end;
-    for (Type argument : arguments) {
-      local -= argument.getSize();
-      if (mayHaveState(argument)) {
+    for (int i = 0; i < arguments.length; i++) {
+      if (mayHaveState(arguments[i])) {
+        int local = Arguments.localOf(i, arguments, end);
         StateCall.emitAccess(body, before.local(ALOAD, local), number, site);
       }
     }
