@@ -1,6 +1,7 @@
 package dev.redflag.agent.schedule;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.RawValues;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -90,12 +91,8 @@ final class KeyHash {
   }
 
   private static long valueOf(Object key, Member member, int depth) {
-    return switch (member.type()) {
-      case 'Z', 'B' -> Memory.U.getByte(key, member.offset());
-      case 'C', 'S' -> Memory.U.getShort(key, member.offset());
-      case 'I', 'F' -> Memory.U.getInt(key, member.offset());
-      case 'J', 'D' -> Memory.U.getLong(key, member.offset());
-      default -> of(Memory.U.getReference(key, member.offset()), depth - 1);
-    };
+    return RawValues.isReference(member.type())
+        ? of(Memory.U.getReference(key, member.offset()), depth - 1)
+        : RawValues.bits(key, member.offset(), member.type());
   }
 }

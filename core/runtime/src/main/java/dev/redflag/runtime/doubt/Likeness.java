@@ -1,6 +1,7 @@
 package dev.redflag.runtime.doubt;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.RawValues;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -75,12 +76,9 @@ final class Likeness {
 
   private boolean compareField(Field field, Object one, Object other) {
     long at = Memory.U.objectFieldOffset(field);
-    return switch (field.getType().descriptorString().charAt(0)) {
-      case 'Z', 'B' -> Memory.U.getByte(one, at) == Memory.U.getByte(other, at);
-      case 'C', 'S' -> Memory.U.getShort(one, at) == Memory.U.getShort(other, at);
-      case 'I', 'F' -> Memory.U.getInt(one, at) == Memory.U.getInt(other, at);
-      case 'J', 'D' -> Memory.U.getLong(one, at) == Memory.U.getLong(other, at);
-      default -> compare(Memory.U.getReference(one, at), Memory.U.getReference(other, at));
-    };
+    char type = field.getType().descriptorString().charAt(0);
+    return RawValues.isReference(type)
+        ? compare(Memory.U.getReference(one, at), Memory.U.getReference(other, at))
+        : RawValues.bits(one, at, type) == RawValues.bits(other, at, type);
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.runtime.memory;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds fields that a class may lack, by reflection.
@@ -50,14 +51,27 @@ public final class DeclaredFields {
 
   /** Returns the JDK's own lookup, which has access to every member. */
   public static MethodHandles.Lookup trustedLookup() {
+    return (MethodHandles.Lookup) staticValue(MethodHandles.Lookup.class, "IMPL_LOOKUP");
+  }
+
+  /** Initializes a class, and returns the object in a static field that it must have. */
+  public static Object staticValue(Class<?> c, String name) {
     try {
-      Field trusted = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
-      Memory.U.ensureClassInitialized(MethodHandles.Lookup.class);
-      return (MethodHandles.Lookup)
-          Memory.U.getReference(
-              Memory.U.staticFieldBase(trusted), Memory.U.staticFieldOffset(trusted));
+      Field field = c.getDeclaredField(name);
+      Memory.U.ensureClassInitialized(c);
+      return Memory.U.getReference(
+          Memory.U.staticFieldBase(field), Memory.U.staticFieldOffset(field));
     } catch (NoSuchFieldException e) {
-      throw new NoSuchFieldError("IMPL_LOOKUP");
+      throw new NoSuchFieldError(name);
     }
+  }
+
+  /** Returns the class with a binary name among a class and its superclasses. */
+  public static @Nullable Class<?> ownerNamed(Class<?> from, String name) {
+    Class<?> c = from;
+    while (c != null && !c.getName().equals(name)) {
+      c = c.getSuperclass();
+    }
+    return c;
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.race;
 
+import dev.redflag.runtime.memory.RawValues;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.Binding;
@@ -131,7 +132,9 @@ public final class Values {
         array == null
             ? site.descriptor().charAt(0)
             : array.getClass().getComponentType().descriptorString().charAt(0);
-    return INTS.indexOf(type) < 0 ? null : shown(type, AccessShape.constant(site.shape()));
+    return INTS.indexOf(type) < 0
+        ? null
+        : RawValues.format(type, AccessShape.constant(site.shape()));
   }
 
   private static String element(Object array, int index) {
@@ -176,9 +179,5 @@ public final class Values {
     } catch (ClassNotFoundException | LinkageError e) {
       return null; // its loader is gone, or it is hidden
     }
-  }
-
-  private static String shown(char type, long value) {
-    return type == 'Z' ? (value == 0 ? "false" : "true") : Long.toString(value);
   }
 }

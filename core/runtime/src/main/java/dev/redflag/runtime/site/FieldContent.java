@@ -1,6 +1,7 @@
 package dev.redflag.runtime.site;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.RawValues;
 
 /** What lies in a field of a primitive type, as a report shows it. */
 public final class FieldContent {
@@ -15,19 +16,10 @@ public final class FieldContent {
    */
   public static String of(FieldRecord field, Class<?> declaring, Object base) {
     char type = field.descriptor().charAt(0);
-    if (type == 'C' || type == 'L' || type == '[') {
+    if (type == 'C' || RawValues.isReference(type)) {
       return null;
     }
-    long offset = offsetOf(field, declaring);
-    return switch (type) {
-      case 'Z' -> Memory.U.getBoolean(base, offset) ? "true" : "false";
-      case 'B' -> Integer.toString(Memory.U.getByte(base, offset));
-      case 'S' -> Integer.toString(Memory.U.getShort(base, offset));
-      case 'I' -> Integer.toString(Memory.U.getInt(base, offset));
-      case 'J' -> Long.toString(Memory.U.getLong(base, offset));
-      case 'F' -> Float.toString(Memory.U.getFloat(base, offset));
-      default -> Double.toString(Memory.U.getDouble(base, offset));
-    };
+    return RawValues.format(type, RawValues.bits(base, offsetOf(field, declaring), type));
   }
 
   /**
@@ -36,13 +28,10 @@ public final class FieldContent {
    */
   public static boolean isSet(FieldRecord field, Class<?> declaring, Object holder) {
     long offset = offsetOf(field, declaring);
-    return switch (field.descriptor().charAt(0)) {
-      case 'Z', 'B' -> Memory.U.getByte(holder, offset) != 0;
-      case 'C', 'S' -> Memory.U.getShort(holder, offset) != 0;
-      case 'I', 'F' -> Memory.U.getInt(holder, offset) != 0;
-      case 'J', 'D' -> Memory.U.getLong(holder, offset) != 0;
-      default -> Memory.U.getReference(holder, offset) != null;
-    };
+    char type = field.descriptor().charAt(0);
+    return RawValues.isReference(type)
+        ? Memory.U.getReference(holder, offset) != null
+        : RawValues.bits(holder, offset, type) != 0;
   }
 
   /** Returns the offset of a field in its object or, if it is static, in its class. */

@@ -2,6 +2,7 @@ package dev.redflag.runtime.site;
 
 import dev.redflag.runtime.config.FieldFilter;
 import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -72,15 +73,10 @@ public final class FieldResolver {
    * loader.
    */
   private static @Nullable Class<?> findNamedClass(Site site, @Nullable Object target) {
-    if (target != null) {
-      for (Class<?> c = target.getClass(); c != null; c = c.getSuperclass()) {
-        if (c.getName().equals(site.fieldOwner())) {
-          return c;
-        }
-      }
-    }
+    Class<?> named =
+        target == null ? null : DeclaredFields.ownerNamed(target.getClass(), site.fieldOwner());
     try {
-      return Class.forName(site.fieldOwner(), false, site.owner().loader());
+      return named != null ? named : Class.forName(site.fieldOwner(), false, site.owner().loader());
     } catch (Throwable t) {
       return null; // the instruction itself is about to fail in the same way
     }

@@ -1,6 +1,7 @@
 package dev.redflag.agent.repeat;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.RawValues;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -73,14 +74,7 @@ public final class ObjectFields {
       throw new IllegalArgumentException(e);
     }
     for (Field field : fieldsOf(original.getClass(), false)) {
-      long at = Memory.U.objectFieldOffset(field);
-      switch (field.getType().descriptorString()) {
-        case "J", "D" -> Memory.U.putLong(copy, at, Memory.U.getLong(original, at));
-        case "I", "F" -> Memory.U.putInt(copy, at, Memory.U.getInt(original, at));
-        case "S", "C" -> Memory.U.putShort(copy, at, Memory.U.getShort(original, at));
-        case "B", "Z" -> Memory.U.putByte(copy, at, Memory.U.getByte(original, at));
-        default -> Memory.U.putReference(copy, at, Memory.U.getReference(original, at));
-      }
+      RawValues.copy(field, original, copy);
     }
     return copy;
   }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.jdk.arrays;
 
+import dev.redflag.runtime.jdk.objects.effects.ClassHierarchy;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +13,6 @@ import java.util.Set;
  * <p>What was decided is remembered by class, racily: two threads that look at once find the same.
  */
 public final class BulkMethod {
-  private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
 
   private final String name;
   private final String parameters;
@@ -77,8 +77,7 @@ public final class BulkMethod {
       return false;
     }
     for (Class<?> k = c; k != null; k = k.getSuperclass()) {
-      ClassLoader loader = k.getClassLoader();
-      if (loader == null || loader == PLATFORM) {
+      if (ClassHierarchy.isJdk(k)) {
         return true;
       }
       if (declares(k)) {
@@ -91,7 +90,7 @@ public final class BulkMethod {
   private boolean declares(Class<?> c) {
     try {
       for (Method m : c.getDeclaredMethods()) {
-        if (m.getName().equals(name) && parametersOf(m).equals(parameters)) {
+        if (m.getName().equals(name) && ClassHierarchy.parameters(m).equals(parameters)) {
           return true;
         }
       }
@@ -99,13 +98,5 @@ public final class BulkMethod {
       return true; // a class that cannot be looked at: better no access than a wrong one
     }
     return false;
-  }
-
-  private static String parametersOf(Method m) {
-    StringBuilder text = new StringBuilder();
-    for (Class<?> p : m.getParameterTypes()) {
-      text.append(p.descriptorString());
-    }
-    return text.toString();
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.jdk.sync;
 
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.thread.CallFrame;
@@ -113,10 +114,7 @@ public final class Path {
   }
 
   private Found find(Class<?> from, String in, String name) {
-    Class<?> first = from;
-    while (in != null && first != null && !first.getName().equals(in)) {
-      first = first.getSuperclass();
-    }
+    Class<?> first = in == null ? from : DeclaredFields.ownerNamed(from, in);
     for (Class<?> c = first; c != null; c = c.getSuperclass()) {
       if (ClassRecords.declares(c, name)) {
         return new Found(c, Memory.offset(c, name));

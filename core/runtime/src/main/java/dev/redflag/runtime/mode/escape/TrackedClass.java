@@ -1,5 +1,6 @@
 package dev.redflag.runtime.mode.escape;
 
+import dev.redflag.runtime.jdk.objects.effects.ClassHierarchy;
 import dev.redflag.runtime.memory.InjectedFields;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.reflect.Field;
@@ -21,7 +22,6 @@ final class TrackedClass {
   static final String MARK = "$redflag$local";
 
   private static final long[] NONE = {};
-  private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
 
   private static final ClassValue<TrackedClass> KNOWN = new Known();
 
@@ -69,7 +69,7 @@ final class TrackedClass {
     }
     references = found;
     isKnown = known;
-    place = type.isArray() || isOfJdk(type) ? -1 : place(type);
+    place = type.isArray() || ClassHierarchy.isJdk(type) ? -1 : place(type);
     mark = known && isAllWoven(type) ? place : -1;
   }
 
@@ -117,20 +117,15 @@ final class TrackedClass {
   }
 
   private static boolean isAllWoven(Class<?> type) {
-    if (type.isArray() || type.isHidden() || isOfJdk(type)) {
+    if (type.isArray() || type.isHidden() || ClassHierarchy.isJdk(type)) {
       return false;
     }
     for (Class<?> c = type; !isTop(c); c = c.getSuperclass()) {
-      if (isOfJdk(c) || keepsByInterface(c)) {
+      if (ClassHierarchy.isJdk(c) || keepsByInterface(c)) {
         return false;
       }
     }
     return true;
-  }
-
-  private static boolean isOfJdk(Class<?> c) {
-    ClassLoader loader = c.getClassLoader();
-    return loader == null || loader == PLATFORM;
   }
 
   /** Whether an interface of the JDK has methods with code; those of iterators keep nothing. */
@@ -138,7 +133,9 @@ final class TrackedClass {
     Class<?>[] interfaces = c.getInterfaces();
     for (int i = 0; i < interfaces.length; i++) {
       Class<?> type = interfaces[i];
-      if (isOfJdk(type) && !type.getName().equals("java.util.Iterator") && hasCode(type)
+      if (ClassHierarchy.isJdk(type)
+              && !type.getName().equals("java.util.Iterator")
+              && hasCode(type)
           || keepsByInterface(type)) {
         return true;
       }
@@ -158,14 +155,14 @@ final class TrackedClass {
 
   private static long[] references(Class<?> type) {
     int count = 0;
-    for (Class<?> c = type; c != null && !isOfJdk(c); c = c.getSuperclass()) {
+    for (Class<?> c = type; c != null && !ClassHierarchy.isJdk(c); c = c.getSuperclass()) {
       Field[] fields = c.getDeclaredFields();
       for (int i = 0; i < fields.length; i++) {
         count += isReference(fields[i]) ? 1 : 0;
       }
     }
     long[] offsets = new long[count];
-    for (Class<?> c = type; c != null && !isOfJdk(c); c = c.getSuperclass()) {
+    for (Class<?> c = type; c != null && !ClassHierarchy.isJdk(c); c = c.getSuperclass()) {
       Field[] fields = c.getDeclaredFields();
       for (int i = 0; i < fields.length; i++) {
         if (isReference(fields[i])) {

@@ -4,6 +4,7 @@ import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Site;
@@ -120,7 +121,7 @@ public final class ArmedSite {
     }
     Bound b = bound == null ? null : bound.get();
     if (b == null || !(site.isStatic() ? b.named == base : b.named.isInstance(base))) {
-      b = site.isStatic() ? bindStatic((Class<?>) base) : bindInstance(base);
+      b = site.isStatic() ? bind((Class<?>) base) : bindInstance(base);
       bound = new WeakReference<>(b);
       safe = b.safe;
     }
@@ -150,34 +151,24 @@ public final class ArmedSite {
   }
 
   private Bound bindInstance(Object base) {
-    for (Class<?> c = base.getClass(); c != null; c = c.getSuperclass()) {
-      if (c.getName().equals(site.fieldOwner())) {
-        for (Class<?> d = c; d != null; d = d.getSuperclass()) {
-          Field field = declared(d);
-          if (field != null) {
-            return bound(c, field);
-          }
-        }
-        return unknown(c);
-      }
-    }
-    return unknown(base.getClass());
+    Class<?> named = DeclaredFields.ownerNamed(base.getClass(), site.fieldOwner());
+    return named == null ? unknown(base.getClass()) : bind(named);
   }
 
-  private Bound bindStatic(Class<?> named) {
-    Field field = declaredStatic(named);
+  private Bound bind(Class<?> named) {
+    Field field = resolve(named);
     return field == null ? unknown(named) : bound(named, field);
   }
 
   /** In a class, its superinterfaces, its superclass (JVMS 5.4.3.2). */
-  private Field declaredStatic(Class<?> c) {
+  private Field resolve(Class<?> c) {
     Field found = declared(c);
     Class<?>[] interfaces = c.getInterfaces();
-    for (int i = 0; found == null && i < interfaces.length; i++) {
-      found = declaredStatic(interfaces[i]);
+    for (int i = 0; found == null && site.isStatic() && i < interfaces.length; i++) {
+      found = resolve(interfaces[i]);
     }
     Class<?> above = c.getSuperclass();
-    return found != null || above == null ? found : declaredStatic(above);
+    return found != null || above == null ? found : resolve(above);
   }
 
   private Field declared(Class<?> c) {

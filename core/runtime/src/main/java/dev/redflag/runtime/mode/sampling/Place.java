@@ -1,6 +1,7 @@
 package dev.redflag.runtime.mode.sampling;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.RawValues;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import java.lang.reflect.Array;
 
@@ -103,13 +104,9 @@ public final class Place {
     if (kind == LocationKind.ARRAY) {
       return Array.get(holder, index);
     }
-    return switch (type) {
-      case 'Z', 'B' -> Memory.U.getByte(holder, offset);
-      case 'C', 'S' -> Memory.U.getShort(holder, offset);
-      case 'I', 'F' -> Memory.U.getInt(holder, offset);
-      case 'J', 'D' -> Memory.U.getLong(holder, offset);
-      default -> Memory.U.getReference(holder, offset);
-    };
+    return isReference()
+        ? Memory.U.getReference(holder, offset)
+        : (Object) RawValues.bits(holder, offset, type);
   }
 
   /** Whether two snapshots of this memory differ, and no class initializer can be the cause. */
@@ -119,7 +116,7 @@ public final class Place {
 
   /** Whether what lies there is a reference. */
   public boolean isReference() {
-    return type == 'L' || type == '[';
+    return RawValues.isReference(type);
   }
 
   /** What lies there now, as a report shows it. */
@@ -127,20 +124,10 @@ public final class Place {
     if (call != null) {
       return null;
     }
-    if (kind == LocationKind.ARRAY) {
-      return isReference() ? shown(Array.get(holder, index)) : element();
+    if (isReference()) {
+      return shown(snapshot());
     }
-    return switch (type) {
-      case 'Z' -> shown(type, Memory.U.getBoolean(holder, offset) ? 1 : 0);
-      case 'B' -> shown(type, Memory.U.getByte(holder, offset));
-      case 'C' -> shown(type, Memory.U.getChar(holder, offset));
-      case 'S' -> shown(type, Memory.U.getShort(holder, offset));
-      case 'I' -> shown(type, Memory.U.getInt(holder, offset));
-      case 'J' -> shown(type, Memory.U.getLong(holder, offset));
-      case 'F' -> shown(type, Memory.U.getInt(holder, offset));
-      case 'D' -> shown(type, Memory.U.getLong(holder, offset));
-      default -> shown(Memory.U.getReference(holder, offset));
-    };
+    return kind == LocationKind.ARRAY ? element() : shown(RawValues.bits(holder, offset, type));
   }
 
   private String element() {
@@ -153,17 +140,7 @@ public final class Place {
 
   /** A primitive value of this location's type, given by its bits, as a report shows it. */
   public String shown(long bits) {
-    return shown(type, bits);
-  }
-
-  private static String shown(char type, long bits) {
-    return switch (type) {
-      case 'Z' -> bits == 0 ? "false" : "true";
-      case 'C' -> shown((char) bits);
-      case 'F' -> Float.toString(Float.intBitsToFloat((int) bits));
-      case 'D' -> Double.toString(Double.longBitsToDouble(bits));
-      default -> Long.toString(bits);
-    };
+    return type == 'C' ? shown((char) bits) : RawValues.format(type, bits);
   }
 
   private static String shown(char c) {

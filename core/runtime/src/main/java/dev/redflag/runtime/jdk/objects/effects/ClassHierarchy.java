@@ -2,6 +2,7 @@ package dev.redflag.runtime.jdk.objects.effects;
 
 import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateTable;
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.Site;
@@ -81,7 +82,7 @@ public final class ClassHierarchy {
   }
 
   /** Returns the parameter part of a method's descriptor, without parentheses. */
-  static String parameters(Method m) {
+  public static String parameters(Method m) {
     StringBuilder text = new StringBuilder();
     for (Class<?> p : m.getParameterTypes()) {
       text.append(p.descriptorString());
@@ -122,11 +123,9 @@ public final class ClassHierarchy {
    * that a subclass cannot hide the field.
    */
   static long fieldOffset(Class<?> from, StateClass row, String field) {
-    Class<?> c = from;
-    while (!c.getName().equals(row.name())) {
-      c = c.getSuperclass();
-    }
-    for (; c != null; c = c.getSuperclass()) {
+    for (Class<?> c = DeclaredFields.ownerNamed(from, row.name());
+        c != null;
+        c = c.getSuperclass()) {
       if (ClassRecords.declares(c, field)) {
         return Memory.offset(c, field);
       }

@@ -1,10 +1,10 @@
 package dev.redflag.runtime.jdk.objects.maps;
 
 import dev.redflag.runtime.jdk.objects.locations.ElementSearch;
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import java.lang.reflect.Field;
 import java.util.Arrays;
 
 /**
@@ -84,7 +84,7 @@ public final class MapPlaces {
   private static final Class<?> IDENTITY_ENTRY =
       Memory.jdkClass("java.util.IdentityHashMap$EntryIterator$Entry");
   private static final long IDENTITY_INDEX = offset(IDENTITY_ENTRY, "index");
-  private static final Object NULL_KEY = nullKey();
+  private static final Object NULL_KEY = DeclaredFields.staticValue(IDENTITY, "NULL_KEY");
 
   private static final long HASHED_NEXT =
       offset(Memory.jdkClass("java.util.HashMap$HashIterator"), "next");
@@ -117,17 +117,6 @@ public final class MapPlaces {
   private static Class<?> ofPart() {
     Class<?> c = Memory.jdkClassOrNull("java.util.AbstractMap$ValueIterator"); // newer JDKs
     return c != null ? c : Memory.jdkClass("java.util.AbstractMap$2$1");
-  }
-
-  private static Object nullKey() {
-    try {
-      Field field = IDENTITY.getDeclaredField("NULL_KEY");
-      Memory.U.ensureClassInitialized(IDENTITY);
-      return Memory.U.getReference(
-          Memory.U.staticFieldBase(field), Memory.U.staticFieldOffset(field));
-    } catch (NoSuchFieldException e) {
-      throw new NoSuchFieldError("NULL_KEY");
-    }
   }
 
   /** How many values a map holds. */

@@ -1,6 +1,8 @@
 package dev.redflag.agent.mode.explore.program;
 
+import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.memory.RawValues;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -84,22 +86,9 @@ final class JdkState {
     for (Class<?> type = from.getClass(); type != null; type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers())) {
-          copyField(field, from, to);
+          RawValues.copy(field, from, to);
         }
       }
-    }
-  }
-
-  private static void copyField(Field field, Object from, Object to) {
-    long offset = U.objectFieldOffset(field);
-    if (field.getType() == long.class) {
-      U.putLong(to, offset, U.getLong(from, offset));
-    } else if (field.getType() == int.class) {
-      U.putInt(to, offset, U.getInt(from, offset));
-    } else if (field.getType() == boolean.class) {
-      U.putBoolean(to, offset, U.getBoolean(from, offset));
-    } else if (!field.getType().isPrimitive()) {
-      U.putReference(to, offset, U.getReference(from, offset));
     }
   }
 
@@ -115,11 +104,6 @@ final class JdkState {
   }
 
   private static Object staticValue(String className, String name) {
-    try {
-      Field field = Class.forName(className).getDeclaredField(name);
-      return U.getReference(U.staticFieldBase(field), U.staticFieldOffset(field));
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK has no field " + className + "." + name, e);
-    }
+    return DeclaredFields.staticValue(Memory.jdkClass(className), name);
   }
 }
