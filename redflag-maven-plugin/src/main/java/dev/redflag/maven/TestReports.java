@@ -1,7 +1,7 @@
 package dev.redflag.maven;
 
+import dev.redflag.analysis.file.Directories;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -14,11 +14,8 @@ record TestReports(Path directory, Map<Path, FileTime> files) {
   static TestReports in(Path directory) throws IOException {
     Map<Path, FileTime> files = new HashMap<>();
     if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> reports =
-          Files.newDirectoryStream(directory, "{TEST-*.xml,*.txt}")) {
-        for (Path report : reports) {
-          files.put(report, Files.getLastModifiedTime(report));
-        }
+      for (Path report : Directories.list(directory, "{TEST-*.xml,*.txt}")) {
+        files.put(report, Files.getLastModifiedTime(report));
       }
     }
     return new TestReports(directory, files);

@@ -3,6 +3,7 @@ package dev.redflag.build;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
+import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The run in which a baseline explores the tests. Only its races are kept: the user has not asked
@@ -31,13 +31,13 @@ record ExploredRun(TestRun run) {
   String execute(BuildOptions exploring, Runnable tests) throws BuildException {
     Path directory = run.directory();
     try (SessionFolder apart = SessionFolder.create()) {
-      Set<Path> before = Set.copyOf(list(directory));
+      Set<Path> before = Set.copyOf(Directories.list(directory, "*"));
       Path optionFile = directory.resolve(OptionReader.SESSION_FILE);
       byte[] usual = Files.readAllBytes(optionFile);
       exploring.writeTo(directory, scheduleDirectoryIn(directory));
       boolean finished = tryRun(tests);
       Files.write(optionFile, usual);
-      for (Path file : list(directory)) {
+      for (Path file : Directories.list(directory, "*")) {
         if (!before.contains(file)) {
           Files.move(file, apart.path().resolve(file.getFileName()));
         }
@@ -72,12 +72,6 @@ record ExploredRun(TestRun run) {
       return true;
     } catch (RuntimeException e) {
       return false; // A test JVM died, or the build's own time limit ended it.
-    }
-  }
-
-  private static List<Path> list(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.toList();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.redflag.cli.launch;
 import dev.redflag.agent.attach.Sampler;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
+import dev.redflag.analysis.file.Directories;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A JVM that is being sampled, with the folder by which it is told and tells. */
 public final class Sampled implements AutoCloseable {
@@ -147,13 +147,6 @@ public final class Sampled implements AutoCloseable {
     } catch (IllegalStateException ending) {
       // it is at work
     }
-    try {
-      try (Stream<Path> files = Files.list(folder)) {
-        files.forEach(file -> file.toFile().delete());
-      }
-      Files.deleteIfExists(folder);
-    } catch (IOException e) {
-      // a folder for temporary files is left
-    }
+    Directories.delete(folder.toFile());
   }
 }

@@ -1,8 +1,8 @@
 package dev.redflag.agent.schedule;
 
+import dev.redflag.analysis.file.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
@@ -28,15 +28,12 @@ public record SteeringResult(boolean forced, @Nullable String difference) {
   /** Returns the strongest result of the JVMs that share a directory, if they have one. */
   public static @Nullable SteeringResult read(Path directory) throws IOException {
     SteeringResult best = null;
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "*")) {
-      for (Path file : files) {
-        String text = Files.readString(file);
-        if (!text.isEmpty()) {
-          SteeringResult result =
-              new SteeringResult(
-                  text.startsWith("+"), text.length() > 1 ? text.substring(1) : null);
-          best = (best == null || result.strength() > best.strength()) ? result : best;
-        }
+    for (Path file : Directories.list(directory, PREFIX + "*")) {
+      String text = Files.readString(file);
+      if (!text.isEmpty()) {
+        SteeringResult result =
+            new SteeringResult(text.startsWith("+"), text.length() > 1 ? text.substring(1) : null);
+        best = (best == null || result.strength() > best.strength()) ? result : best;
       }
     }
     return best;

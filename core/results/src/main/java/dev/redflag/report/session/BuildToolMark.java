@@ -1,7 +1,7 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.file.Directories;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,13 +38,11 @@ public record BuildToolMark(Role role, long pid, long started) {
   /** Returns the marks in a directory. */
   public static List<BuildToolMark> readAll(Path directory) throws IOException {
     List<BuildToolMark> marks = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "*")) {
-      for (Path file : files) {
-        String[] parts = String.valueOf(file.getFileName()).split("-", -1);
-        marks.add(
-            new BuildToolMark(
-                Role.valueOf(parts[1]), Long.parseLong(parts[2]), Long.parseLong(parts[3])));
-      }
+    for (Path file : Directories.list(directory, PREFIX + "*")) {
+      String[] parts = String.valueOf(file.getFileName()).split("-", -1);
+      marks.add(
+          new BuildToolMark(
+              Role.valueOf(parts[1]), Long.parseLong(parts[2]), Long.parseLong(parts[3])));
     }
     return marks;
   }

@@ -1,5 +1,6 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.run.Coverage;
@@ -10,7 +11,6 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.text.Plural;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,13 +126,10 @@ public final class SessionFolder implements AutoCloseable {
   /** The JVMs that were attached to, in no order. */
   public List<Jvm> jvms() throws IOException {
     List<Jvm> jvms = new ArrayList<>();
-    try (DirectoryStream<Path> entered =
-        Files.newDirectoryStream(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
-      for (Path mark : entered) {
-        List<String> lines = Files.readAllLines(mark);
-        if (lines.size() == 3) { // else it is being written
-          jvms.add(new Jvm(lines.get(0), lines.get(1), lines.get(2)));
-        }
+    for (Path mark : Directories.list(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
+      List<String> lines = Files.readAllLines(mark);
+      if (lines.size() == 3) { // else it is being written
+        jvms.add(new Jvm(lines.get(0), lines.get(1), lines.get(2)));
       }
     }
     return jvms;
@@ -145,24 +142,21 @@ public final class SessionFolder implements AutoCloseable {
     int attached = 0;
     int unwritten = 0;
     int killed = 0;
-    try (DirectoryStream<Path> entered =
-        Files.newDirectoryStream(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
-      for (Path mark : entered) {
-        attached++;
-        String name = mark.getFileName().toString();
-        String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
-        Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
-        unwritten += Files.exists(folder.resolve(jvm + SessionFile.WRITING)) ? 1 : 0;
-        if (TestJvmMark.exists(folder, jvm.split("-", -1)[1])
-            && !Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
-          killed++;
-        }
-        // Read first: a running JVM empties these files after it has written its findings.
-        captured.addAll(CapturedRaces.read(folder.resolve(jvm + SessionFile.CAPTURED)));
-        List<Finding> appended = AppendedFindings.read(folder.resolve(jvm + SessionFile.APPENDED));
-        if (Files.isRegularFile(findings)) {
-          runs.add(AppendedFindings.addTo(JsonInput.read(findings), appended));
-        }
+    for (Path mark : Directories.list(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
+      attached++;
+      String name = mark.getFileName().toString();
+      String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
+      Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
+      unwritten += Files.exists(folder.resolve(jvm + SessionFile.WRITING)) ? 1 : 0;
+      if (TestJvmMark.exists(folder, jvm.split("-", -1)[1])
+          && !Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
+        killed++;
+      }
+      // Read first: a running JVM empties these files after it has written its findings.
+      captured.addAll(CapturedRaces.read(folder.resolve(jvm + SessionFile.CAPTURED)));
+      List<Finding> appended = AppendedFindings.read(folder.resolve(jvm + SessionFile.APPENDED));
+      if (Files.isRegularFile(findings)) {
+        runs.add(AppendedFindings.addTo(JsonInput.read(findings), appended));
       }
     }
     Set<String> reported = new HashSet<>();
@@ -177,15 +171,12 @@ public final class SessionFolder implements AutoCloseable {
   /** Reads the files of {@code FailedStart}, which hold a reason, a command and a class path. */
   private List<String> failedStarts() throws IOException {
     List<String> reasons = new ArrayList<>();
-    try (DirectoryStream<Path> marks =
-        Files.newDirectoryStream(folder, SessionFile.PREFIX + "*.failed")) {
-      for (Path mark : marks) {
-        String[] parts = Files.readString(mark).split("\0", -1);
-        if (parts.length != 3) {
-          reasons.add("see its standard error");
-        } else if (!BuildTools.runsNoProgram(parts[1], parts[2])) {
-          reasons.add(parts[0]);
-        }
+    for (Path mark : Directories.list(folder, SessionFile.PREFIX + "*.failed")) {
+      String[] parts = Files.readString(mark).split("\0", -1);
+      if (parts.length != 3) {
+        reasons.add("see its standard error");
+      } else if (!BuildTools.runsNoProgram(parts[1], parts[2])) {
+        reasons.add(parts[0]);
       }
     }
     return reasons;
@@ -198,25 +189,17 @@ public final class SessionFolder implements AutoCloseable {
 
   /** The recordings of what costs most that the JVMs left, in no order. */
   public List<Path> costs() throws IOException {
-    List<Path> recordings = new ArrayList<>();
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(folder, SessionFile.PREFIX + "*" + SessionFile.COSTS)) {
-      files.forEach(recordings::add);
-    }
-    return recordings;
+    return Directories.list(folder, SessionFile.PREFIX + "*" + SessionFile.COSTS);
   }
 
   /** The counters that the JVMs handed over, added up; those that are no numbers are left out. */
   public Map<String, Long> counters() throws IOException {
     Map<String, Long> sums = new HashMap<>();
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(folder, SessionFile.PREFIX + "*" + SessionFile.COUNTERS)) {
-      for (Path file : files) {
-        for (String line : Files.readAllLines(file)) {
-          int tab = line.indexOf('\t');
-          if (tab > 0 && NUMBER.matcher(line.substring(tab + 1)).matches()) {
-            sums.merge(line.substring(0, tab), Long.valueOf(line.substring(tab + 1)), Long::sum);
-          }
+    for (Path file : Directories.list(folder, SessionFile.PREFIX + "*" + SessionFile.COUNTERS)) {
+      for (String line : Files.readAllLines(file)) {
+        int tab = line.indexOf('\t');
+        if (tab > 0 && NUMBER.matcher(line.substring(tab + 1)).matches()) {
+          sums.merge(line.substring(0, tab), Long.valueOf(line.substring(tab + 1)), Long::sum);
         }
       }
     }
@@ -227,13 +210,11 @@ public final class SessionFolder implements AutoCloseable {
   @Override
   public void close() throws IOException {
     boolean empty = true;
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path file : files) {
-        if (file.toString().endsWith(SessionFile.CAPTURED)) {
-          empty &= file.toFile().delete(); // Windows refuses while its JVM is running.
-        } else {
-          Files.deleteIfExists(file);
-        }
+    for (Path file : Directories.list(folder, "*")) {
+      if (file.toString().endsWith(SessionFile.CAPTURED)) {
+        empty &= file.toFile().delete(); // Windows refuses while its JVM is running.
+      } else {
+        Files.deleteIfExists(file);
       }
     }
     if (empty) {

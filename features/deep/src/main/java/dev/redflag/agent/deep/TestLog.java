@@ -1,12 +1,12 @@
 package dev.redflag.agent.deep;
 
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.run.Notice;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,13 +64,11 @@ public final class TestLog {
   /** Reads the complete lines of all logs in a directory. */
   public static List<Line> readAll(Path directory) throws IOException {
     List<Line> lines = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "*.txt")) {
-      for (Path file : files) {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
-          String[] parts = line.split("\t", 3);
-          lines.add(new Line(Kind.valueOf(parts[0]), parts[1], parts[2]));
-        }
+    for (Path file : Directories.list(directory, PREFIX + "*.txt")) {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+        String[] parts = line.split("\t", 3);
+        lines.add(new Line(Kind.valueOf(parts[0]), parts[1], parts[2]));
       }
     }
     return lines;

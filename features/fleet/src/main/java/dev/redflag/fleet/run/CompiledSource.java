@@ -1,13 +1,12 @@
 package dev.redflag.fleet.run;
 
+import dev.redflag.analysis.file.Directories;
 import dev.redflag.fleet.StoreAddress;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -96,9 +95,7 @@ final class CompiledSource implements AutoCloseable {
 
   /** Deletes them. */
   @Override
-  public void close() throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-    }
+  public void close() {
+    Directories.delete(folder.toFile());
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.fleet.run;
 
+import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.pairs.PairsFile;
@@ -15,8 +16,6 @@ import dev.redflag.fleet.Version;
 import dev.redflag.report.json.JsonReport;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +93,7 @@ final class Task {
     } catch (PairsFileException e) {
       throw new IllegalStateException(e); // This method wrote the file itself.
     } finally {
-      delete(directory);
+      Directories.delete(directory.toFile());
     }
   }
 
@@ -106,21 +104,6 @@ final class Task {
       return new TreeSet<>(SeenSites.read(file).sites());
     } catch (PairsFileException e) {
       throw new IOException(e);
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.list(directory)) {
-      files = all.toList();
-    }
-    try {
-      for (Path file : files) {
-        Files.deleteIfExists(file);
-      }
-      Files.deleteIfExists(directory);
-    } catch (DirectoryNotEmptyException | AccessDeniedException e) {
-      // A JVM that outlives the command still uses the directory, so it stays.
     }
   }
 

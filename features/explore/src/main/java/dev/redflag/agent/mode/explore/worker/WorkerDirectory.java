@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.explore.worker;
 
-import java.io.File;
-import java.nio.file.Files;
+import dev.redflag.analysis.file.Directories;
 import java.nio.file.Path;
 
 /** The files through which a worker JVM gets its settings and gives its answers. */
@@ -39,14 +38,6 @@ public record WorkerDirectory(Path path) {
 
   /** Deletes what it can. A file that remains is in the system's temporary directory. */
   void delete() {
-    delete(path.toFile());
-  }
-
-  private static boolean delete(File file) {
-    File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
-    for (File child : children == null ? new File[0] : children) {
-      delete(child);
-    }
-    return file.delete();
+    Directories.delete(path.toFile());
   }
 }
