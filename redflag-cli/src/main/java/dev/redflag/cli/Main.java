@@ -1,12 +1,16 @@
 package dev.redflag.cli;
 
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.cli.command.Commands;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.fleet.StoreException;
 import dev.redflag.text.Spelling;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -80,9 +84,10 @@ public final class Main {
 
   private static int failure(Exception e, CommandLine command, CommandLine.ParseResult parsed)
       throws Exception {
-    if (e instanceof CommandException failed) {
+    Integer status = statusOf(e);
+    if (status != null) {
       command.getErr().println("redflag: " + e.getMessage() + ".");
-      return failed.status();
+      return status;
     }
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof OutOfMemoryError memory) {
@@ -90,5 +95,17 @@ public final class Main {
       }
     }
     throw e;
+  }
+
+  /** Returns the exit status for an exception whose message is a sentence for the user. */
+  private static @Nullable Integer statusOf(Exception e) {
+    if (e instanceof CommandException failed) {
+      return failed.status();
+    } else if (e instanceof StoreException store) {
+      int status = store.isDamaged() ? ExitStatus.CORRUPT : ExitStatus.NOT_ATTACHED;
+      return store.isWrongUse() ? ExitStatus.WRONG_USE : status;
+    }
+    boolean isUsageError = e instanceof OptionException || e instanceof SuppressionException;
+    return isUsageError ? ExitStatus.WRONG_USE : null;
   }
 }

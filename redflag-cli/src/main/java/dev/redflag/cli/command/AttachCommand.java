@@ -4,6 +4,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.cli.launch.LaunchOptions;
 import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.launch.RunningJvm;
@@ -93,7 +94,7 @@ final class AttachCommand extends Subcommand {
   }
 
   @Override
-  public Integer call() throws CommandException {
+  public Integer call() throws CommandException, OptionException, SuppressionException {
     Map<Option, String> given = RunCommand.given(spec);
     String detector = given.computeIfAbsent(Option.DETECTOR, o -> DataColliderDetector.NAME);
     if (!DETECTORS.contains(detector)) {
@@ -113,15 +114,9 @@ final class AttachCommand extends Subcommand {
       OutputFiles.check(json);
       OutputFiles.checkKind(Path.of(json), OutputKind.JSON);
     }
-    Map<Option, String> texts;
-    Options options;
-    try {
-      texts = OptionReader.read(given, name -> null);
-      texts.computeIfPresent(Option.AIM, (option, files) -> LaunchOptions.toAbsolute(files));
-      options = Options.of(texts);
-    } catch (OptionException e) {
-      throw CommandException.usage(e.getMessage());
-    }
+    Map<Option, String> texts = OptionReader.read(given, name -> null);
+    texts.computeIfPresent(Option.AIM, (option, files) -> LaunchOptions.toAbsolute(files));
+    Options options = Options.of(texts);
     LaunchOptions.checkAim(options.aim());
     try (Sampled sampled = Sampled.begin(new RunningJvm(pid), texts)) {
       spec.commandLine()

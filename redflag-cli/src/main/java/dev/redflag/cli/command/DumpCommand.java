@@ -1,5 +1,6 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.cli.launch.RunningJvm;
 import dev.redflag.cli.session.SessionReport;
 import dev.redflag.cli.session.SessionReport.Outputs;
@@ -46,7 +47,7 @@ final class DumpCommand extends Subcommand {
   private long pid;
 
   @Override
-  public Integer call() throws CommandException {
+  public Integer call() throws CommandException, SuppressionException {
     try {
       Path folder = Files.createTempDirectory("redflag-");
       Path file = folder.resolve("findings.json");

@@ -1,5 +1,7 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.analysis.file.Directories;
+import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.cli.session.SessionReport;
 import dev.redflag.cli.session.SessionReport.Outputs;
 import dev.redflag.cli.status.CommandException;
@@ -69,40 +71,19 @@ final class FleetCommand implements Runnable {
         description = "Show this help and exit.")
     private boolean help;
 
-    StoreAddress address() throws CommandException {
-      try {
-        return StoreAddress.of(store, System::getenv);
-      } catch (StoreException e) {
-        throw CommandException.usage(e.getMessage());
-      }
+    StoreAddress address() throws StoreException {
+      return StoreAddress.of(store, System::getenv);
     }
 
-    Store toRead() throws CommandException {
-      return opened(() -> Store.openToRead(address()));
+    Store toRead() throws StoreException {
+      return Store.openToRead(address());
     }
 
-    Store toWrite() throws CommandException {
+    Store toWrite() throws StoreException {
       // a store that is not there has nothing to be tidied up
       toRead().close();
-      return opened(() -> Store.open(address()));
+      return Store.open(address());
     }
-
-    private static Store opened(Opener opener) throws CommandException {
-      try {
-        return opener.open();
-      } catch (StoreException e) {
-        throw failed(e);
-      }
-    }
-
-    private interface Opener {
-      Store open() throws StoreException, CommandException;
-    }
-  }
-
-  static CommandException failed(StoreException e) {
-    int status = e.isDamaged() ? ExitStatus.CORRUPT : ExitStatus.NOT_ATTACHED;
-    return new CommandException(e.isWrongUse() ? ExitStatus.WRONG_USE : status, e.getMessage());
   }
 
   /** Pairs by state, runs, what is next. */
@@ -117,7 +98,7 @@ final class FleetCommand implements Runnable {
         "65:the store is damaged, too new, or not a Redflag store",
         "69:the store is unavailable"
       })
-  void status(@Mixin StoreOption from) throws CommandException {
+  void status(@Mixin StoreOption from) throws StoreException {
     PrintWriter out = spec.commandLine().getOut();
     try (Store store = from.toRead()) {
       List<FleetStatus> all = store.status();
@@ -128,8 +109,6 @@ final class FleetCommand implements Runnable {
         print(out, version);
       }
       out.flush();
-    } catch (StoreException e) {
-      throw failed(e);
     }
   }
 
@@ -201,15 +180,13 @@ final class FleetCommand implements Runnable {
               description = "Directory of the program's sources. May be given more than once.")
           List<Path> sourceRoots,
       @Mixin SuppressionOptions suppressions)
-      throws CommandException {
+      throws CommandException, StoreException, SuppressionException {
     List<String> findings;
     try (Store store = from.toRead()) {
       findings = store.findings(program);
       if (findings.isEmpty() && program != null) {
         checkKnown(program, store.status());
       }
-    } catch (StoreException e) {
-      throw failed(e);
     }
     if (findings.isEmpty()) {
       spec.commandLine().getOut().println("No run has found a race yet.");
@@ -232,10 +209,7 @@ final class FleetCommand implements Runnable {
             .of("the store")
             .run(spec.commandLine().getOut(), spec.commandLine().getErr());
       } finally {
-        for (Path file : files) {
-          Files.deleteIfExists(file);
-        }
-        Files.deleteIfExists(temporary);
+        Directories.delete(temporary.toFile());
       }
     } catch (IOException e) {
       throw CommandException.ofTemporaryFolder(e);
@@ -275,7 +249,7 @@ final class FleetCommand implements Runnable {
               required = true,
               description = "Minimum age in days.")
           int days)
-      throws CommandException {
+      throws CommandException, StoreException {
     if (days < 0) {
       throw CommandException.usage("--older-than is " + days + ", but must be a number of days");
     }
@@ -284,8 +258,6 @@ final class FleetCommand implements Runnable {
       PrintWriter out = spec.commandLine().getOut();
       line(out, "Forgot %,d run{s} and %,d version{s}.", gone[0], gone[1]);
       out.flush();
-    } catch (StoreException e) {
-      throw failed(e);
     }
   }
 }

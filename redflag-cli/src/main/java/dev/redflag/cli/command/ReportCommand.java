@@ -2,7 +2,7 @@ package dev.redflag.cli.command;
 
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.ReportingOptions;
-import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.cli.session.SessionReport;
 import dev.redflag.cli.session.SessionReport.Outputs;
 import dev.redflag.cli.status.CommandException;
@@ -94,7 +94,7 @@ final class ReportCommand extends Subcommand {
   private List<Path> sessions;
 
   @Override
-  public Integer call() throws CommandException {
+  public Integer call() throws CommandException, OptionException, SuppressionException {
     for (Path root : sourceRoots) {
       if (!Files.isDirectory(root)) {
         throw CommandException.usage(
@@ -106,16 +106,8 @@ final class ReportCommand extends Subcommand {
             new Outputs(folder, json, sarif, junit, SourceRoots.orCurrentProject(sourceRoots)),
             suppressions.sources(),
             exitCode)
-        .failingOn(policy())
+        .failingOn(ReportingOptions.policy(failOn, failOnSuspected))
         .verbose(verbose)
         .run(spec.commandLine().getOut(), spec.commandLine().getErr());
-  }
-
-  private FailurePolicy policy() throws CommandException {
-    try {
-      return ReportingOptions.policy(failOn, failOnSuspected);
-    } catch (OptionException e) {
-      throw CommandException.usage(e.getMessage());
-    }
   }
 }

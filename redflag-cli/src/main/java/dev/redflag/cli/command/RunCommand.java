@@ -1,7 +1,6 @@
 package dev.redflag.cli.command;
 
 import dev.redflag.agent.options.Option;
-import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.cli.launch.FleetLauncher;
 import dev.redflag.cli.launch.Launch;
@@ -124,7 +123,7 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     Map<Option, String> given = given();
-    Map<Option, String> all = read(given);
+    Map<Option, String> all = OptionReader.read(given, System::getenv);
     if (!all.containsKey(Option.STORE)) {
       if (given.containsKey(Option.PROGRAM)) {
         throw CommandException.usage("option 'program' needs option 'store'");
@@ -137,15 +136,6 @@ final class RunCommand implements Callable<Integer> {
       }
     }
     return FleetLauncher.run(given, command, System::getenv, System.err);
-  }
-
-  /** The options with those of the environment and of a file. */
-  private static Map<Option, String> read(Map<Option, String> given) throws CommandException {
-    try {
-      return OptionReader.read(given, System::getenv);
-    } catch (OptionException e) {
-      throw CommandException.usage(e.getMessage());
-    }
   }
 
   private Map<Option, String> given() {

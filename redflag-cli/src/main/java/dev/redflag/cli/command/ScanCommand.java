@@ -108,7 +108,7 @@ final class ScanCommand extends Subcommand {
   private List<Path> paths;
 
   @Override
-  public Integer call() throws CommandException {
+  public Integer call() throws CommandException, OptionException, SuppressionException {
     for (Path path : paths) {
       if (!Files.isReadable(path) || !(Files.isDirectory(path) || Files.isRegularFile(path))) {
         throw CommandException.usage("cannot read '" + path + "'; name a class directory or a jar");
@@ -159,7 +159,8 @@ final class ScanCommand extends Subcommand {
         paths, libraries, options.twins().threadSafe(), options.includes(), options.excludes());
   }
 
-  private Run scanAndPrint(PrintWriter out) throws CommandException {
+  private Run scanAndPrint(PrintWriter out)
+      throws CommandException, OptionException, SuppressionException {
     try {
       Suppressions known = Suppressions.read(suppressions.sources());
       Run run = StaticScan.run(request(), known, Version.text());
@@ -169,8 +170,6 @@ final class ScanCommand extends Subcommand {
       out.print(new RunText(run, FailurePolicy.ALL).notices());
       out.flush();
       return run;
-    } catch (SuppressionException | OptionException e) {
-      throw CommandException.usage(e.getMessage());
     } catch (IOException e) {
       throw new CommandException(ExitStatus.NOT_ATTACHED, e.getMessage());
     }

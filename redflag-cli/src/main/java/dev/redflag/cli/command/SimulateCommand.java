@@ -87,7 +87,7 @@ final class SimulateCommand implements Callable<Integer> {
   private long seed;
 
   @Override
-  public Integer call() throws CommandException {
+  public Integer call() throws CommandException, StoreException {
     check("jvms", jvms, 1, MOST_JVMS);
     check("runs", runs, 1, MOST);
     check("pairs", pairs, 1, MOST);
@@ -96,12 +96,8 @@ final class SimulateCommand implements Callable<Integer> {
       throw CommandException.usage("--luck is " + luck + ", but must be from 0 to 1");
     }
     Simulation.Settings settings = new Simulation.Settings(jvms, runs, pairs, races, luck, seed);
-    try {
-      print(new Simulation(in.address(), settings).run());
-      return ExitStatus.FINE;
-    } catch (StoreException e) {
-      throw FleetCommand.failed(e);
-    }
+    print(new Simulation(in.address(), settings).run());
+    return ExitStatus.FINE;
   }
 
   private static void check(String name, long value, long least, long most)

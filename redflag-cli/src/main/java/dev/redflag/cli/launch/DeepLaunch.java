@@ -57,18 +57,15 @@ public final class DeepLaunch {
   private List<Path> scanned = List.of();
 
   /** Checks the options. */
-  public DeepLaunch(Map<Option, String> given, List<String> command) throws CommandException {
+  public DeepLaunch(Map<Option, String> given, List<String> command)
+      throws CommandException, OptionException {
     this.given = given;
     this.command = command;
     this.agent = AgentJar.find();
-    try {
-      Map<Option, String> all = OptionReader.read(given, System::getenv);
-      all.putIfAbsent(Option.REPORT, DEFAULT_REPORT);
-      this.options = DeepOptions.of(all);
-      this.launch = LaunchOptions.exactly(options.ordinary());
-    } catch (OptionException e) {
-      throw CommandException.usage(e.getMessage());
-    }
+    Map<Option, String> all = OptionReader.read(given, System::getenv);
+    all.putIfAbsent(Option.REPORT, DEFAULT_REPORT);
+    this.options = DeepOptions.of(all);
+    this.launch = LaunchOptions.exactly(options.ordinary());
     this.deep = new DeepRun(options, System.err::println);
     this.tool =
         new Tool(

@@ -88,14 +88,14 @@ public final class SessionReport {
   }
 
   /** Reports; returns the exit status. */
-  public int run(PrintWriter out, PrintWriter err) throws CommandException {
+  public int run(PrintWriter out, PrintWriter err) throws CommandException, SuppressionException {
     ExitStatus.check(exitCode);
     OutputFiles.checkReport(outputs.folder());
     OutputFiles.checkKind(outputs.json(), OutputKind.JSON);
     OutputFiles.checkKind(outputs.sarif(), OutputKind.SARIF);
     OutputFiles.checkKind(outputs.junit(), OutputKind.JUNIT);
     SessionInput input = new SessionInput(err);
-    Suppressions known = known();
+    Suppressions known = Suppressions.read(suppressions);
     Run run = known.applyTo(input.read(sessions));
     input.progress().tell("writing %,d findings", run.findings().size());
     write(run);
@@ -109,14 +109,6 @@ public final class SessionReport {
     out.flush();
     input.failIfDamaged();
     return exitCode == 0 ? ExitStatus.FINE : ExitStatus.of(Verdict.of(run, policy), exitCode);
-  }
-
-  private Suppressions known() throws CommandException {
-    try {
-      return Suppressions.read(suppressions);
-    } catch (SuppressionException e) {
-      throw CommandException.usage(e.getMessage());
-    }
   }
 
   private void write(Run run) throws CommandException {
