@@ -227,11 +227,7 @@ public final class FindingContexts {
           declared.startsWith("java.") ? type : declared, holder.qualifiedName(), true);
     }
     StackTraceElement frame = Objects.requireNonNull(current.projectFrame());
-    String method =
-        NormalizedNames.className(frame.getClassName())
-            + "."
-            + NormalizedNames.method(frame.getMethodName());
-    return new SharedObject(type, enclosingMethod(method), false);
+    return new SharedObject(type, MisusedObjects.method(frame), false);
   }
 
   /** Chooses by name, so that the result does not depend on which access came first. */

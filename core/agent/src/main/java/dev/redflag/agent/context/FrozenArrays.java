@@ -13,9 +13,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -156,7 +154,7 @@ record FrozenArrays(ProgramCode program) {
    */
   private boolean mayBeKept(
       Code code, AbstractInsnNode origin, @Nullable AbstractInsnNode before, int depth) {
-    int end = before == null ? Integer.MAX_VALUE : endOfLoopAround(code.method(), before, origin);
+    int end = before == null ? Integer.MAX_VALUE : endOfLoopAround(code, before, origin);
     for (AbstractInsnNode insn : code.method().instructions) {
       if (code.method().instructions.indexOf(insn) >= end) {
         break;
@@ -182,16 +180,9 @@ record FrozenArrays(ProgramCode program) {
   }
 
   /** Returns the end of the code that can run before an instruction, on the same array. */
-  private static int endOfLoopAround(
-      MethodNode method, AbstractInsnNode user, AbstractInsnNode origin) {
-    int position = method.instructions.indexOf(user);
-    int created = origin instanceof VarInsnNode ? -1 : method.instructions.indexOf(origin);
-    int end = position;
-    for (AbstractInsnNode insn = user; insn != null; insn = insn.getNext()) {
-      int target = insn instanceof JumpInsnNode jump ? method.instructions.indexOf(jump.label) : -1;
-      end = (target > created && target <= position) ? method.instructions.indexOf(insn) : end;
-    }
-    return end;
+  private static int endOfLoopAround(Code code, AbstractInsnNode user, AbstractInsnNode origin) {
+    int end = code.endOfLoopAround(user, origin instanceof VarInsnNode ? null : origin);
+    return Math.max(end, code.method().instructions.indexOf(user));
   }
 
   /** Returns true if a call only reads or fills the array at a depth of the stack. */

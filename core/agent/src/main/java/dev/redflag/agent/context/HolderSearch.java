@@ -72,7 +72,7 @@ final class HolderSearch {
   @Nullable Holder ofReceiver(String method) {
     return only(
         use -> isCall(use, method),
-        use -> isStatic(use) ? List.of() : holders(use, argumentCount(use)));
+        use -> isStatic(use) ? List.of() : holders(use, ProgramCode.passedOperands(use.user())));
   }
 
   /**
@@ -95,7 +95,7 @@ final class HolderSearch {
             all.addAll(found);
           }
           if (candidates.isEmpty()) { // The declared types are too general, so the fields' decide.
-            int operands = argumentCount(use) + (isStatic(use) ? 0 : 1);
+            int operands = ProgramCode.passedOperands(use.user()) + (isStatic(use) ? 0 : 1);
             for (int depth = 0; depth < operands; depth++) {
               all.addAll(holders(use, depth));
             }
@@ -168,7 +168,7 @@ final class HolderSearch {
       } else if (source instanceof MethodInsnNode call
           && VIEWS.contains(call.name)
           && !isStatic(use)) {
-        depth = argumentCount(use);
+        depth = ProgramCode.passedOperands(use.user());
       } else {
         break;
       }
@@ -187,10 +187,6 @@ final class HolderSearch {
 
   private static boolean isStatic(Operand call) {
     return call.user().getOpcode() == Opcodes.INVOKESTATIC;
-  }
-
-  private static int argumentCount(Operand call) {
-    return Type.getArgumentTypes(((MethodInsnNode) call.user()).desc).length;
   }
 
   /** Returns the distance of an array's load or store opcode from that of {@code int[]}. */

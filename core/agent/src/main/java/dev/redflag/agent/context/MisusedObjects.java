@@ -106,7 +106,7 @@ final class MisusedObjects {
     }
   }
 
-  private static String method(StackTraceElement frame) {
+  static String method(StackTraceElement frame) {
     return (NormalizedNames.className(frame.getClassName())
             + "."
             + NormalizedNames.method(frame.getMethodName()))

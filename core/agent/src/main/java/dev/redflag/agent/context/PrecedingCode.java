@@ -9,7 +9,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -41,7 +40,7 @@ final class PrecedingCode {
     AbstractInsnNode line = onLine.get(0);
     for (AbstractInsnNode at = line.getPrevious(); at != null; at = at.getPrevious()) {
       if (at instanceof MethodInsnNode call && WAITS.contains(call.name)) {
-        return call.name.startsWith("sleep") && !isInLoop(line, null);
+        return call.name.startsWith("sleep") && code.endOfLoopAround(line, null) < 0;
       }
     }
     return false;
@@ -58,7 +57,9 @@ final class PrecedingCode {
 
   private boolean isLate(AbstractInsnNode store, ValueSources sources) {
     AbstractInsnNode creation = sources.onlyProducer(store, 1);
-    if (creation == null || creation.getOpcode() != Opcodes.NEW || isInLoop(store, creation)) {
+    if (creation == null
+        || creation.getOpcode() != Opcodes.NEW
+        || code.endOfLoopAround(store, creation) >= 0) {
       return false;
     }
     for (AbstractInsnNode at = store.getPrevious(); at != null; at = at.getPrevious()) {
@@ -78,25 +79,5 @@ final class PrecedingCode {
     return instruction instanceof FieldInsnNode access
         && access.getOpcode() == Opcodes.PUTFIELD
         && access.name.equals(field);
-  }
-
-  /**
-   * Returns true if a loop contains an instruction.
-   *
-   * @param outside an earlier instruction that the loop must not contain
-   */
-  private boolean isInLoop(AbstractInsnNode inside, @Nullable AbstractInsnNode outside) {
-    for (AbstractInsnNode at = inside; at != null; at = at.getNext()) {
-      if (at instanceof JumpInsnNode jump
-          && indexOf(jump.label) <= indexOf(inside)
-          && (outside == null || indexOf(jump.label) > indexOf(outside))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private int indexOf(AbstractInsnNode instruction) {
-    return code.method().instructions.indexOf(instruction);
   }
 }

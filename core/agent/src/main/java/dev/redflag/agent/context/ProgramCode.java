@@ -14,7 +14,9 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -29,7 +31,23 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
  */
 record ProgramCode(Function<String, @Nullable ClassNode> files) {
   /** A method under analysis. */
-  record Code(ClassNode type, MethodNode method, ValueSources sources) {}
+  record Code(ClassNode type, MethodNode method, ValueSources sources) {
+    /**
+     * Returns the position of the last jump that loops around an instruction, or -1.
+     *
+     * @param outside an earlier instruction that the loop must not contain
+     */
+    int endOfLoopAround(AbstractInsnNode inside, @Nullable AbstractInsnNode outside) {
+      InsnList code = method.instructions;
+      int limit = outside == null ? -1 : code.indexOf(outside);
+      int end = -1;
+      for (AbstractInsnNode insn = inside; insn != null; insn = insn.getNext()) {
+        int target = insn instanceof JumpInsnNode jump ? code.indexOf(jump.label) : -1;
+        end = (target > limit && target <= code.indexOf(inside)) ? code.indexOf(insn) : end;
+      }
+      return end;
+    }
+  }
 
   /** An operand of an instruction, by its depth in the stack. */
   record Operand(Code code, AbstractInsnNode user, int depth) {
