@@ -1,6 +1,5 @@
 package dev.redflag.agent.context;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.instrument.classfile.ClassFiles;
@@ -120,12 +119,7 @@ final class ProgramClasses {
     stale = false;
     loaded.clear();
     for (Class<?> c : instrumentation.getAllLoadedClasses()) {
-      ClassLoader loader = c.getClassLoader();
-      if (loader != null
-          && !(loader instanceof AgentLoader)
-          && !c.isArray()
-          && !c.isHidden()
-          && !CodeOrigin.isJdk(c.getName().replace('.', '/'), c.getModule(), loader)) {
+      if (!c.isArray() && !c.isHidden() && CodeOrigin.isProgram(c)) {
         loaded.putIfAbsent(c.getName(), new WeakReference<>(c));
       }
     }

@@ -1,6 +1,5 @@
 package dev.redflag.agent.lifecycle;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.run.Notice;
@@ -31,10 +30,7 @@ public final class UnusedPatterns {
     if (!scope.unmatchedPatterns().isEmpty()) {
       // A sampling detector has not asked the scope about every class.
       for (Class<?> c : instrumentation.getAllLoadedClasses()) {
-        ClassLoader loader = c.getClassLoader();
-        if (!c.isArray()
-            && !(loader instanceof AgentLoader)
-            && !CodeOrigin.isJdk(c.getName().replace('.', '/'), c.getModule(), loader)) {
+        if (!c.isArray() && CodeOrigin.isProgram(c)) {
           scope.of(c.getName());
         }
       }

@@ -1,5 +1,6 @@
 package dev.redflag.agent.transform;
 
+import dev.redflag.agent.boot.AgentLoader;
 import org.objectweb.asm.ClassReader;
 
 /**
@@ -43,5 +44,13 @@ public final class CodeOrigin {
     return moduleName.startsWith("java.")
         || moduleName.startsWith("jdk.")
         || loader == ClassLoader.getPlatformClassLoader();
+  }
+
+  /** Returns true if a loaded class belongs neither to the JDK nor to Redflag. */
+  public static boolean isProgram(Class<?> c) {
+    ClassLoader loader = c.getClassLoader();
+    return loader != null
+        && !(loader instanceof AgentLoader)
+        && !isJdk(c.getName().replace('.', '/'), c.getModule(), loader);
   }
 }

@@ -1,6 +1,5 @@
 package dev.redflag.agent.transform;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.runtime.hook.HiddenClasses;
@@ -21,11 +20,7 @@ public final class ReferenceTransformer implements HiddenClasses.Weaver {
 
   @Override
   public boolean concerns(Class<?> host, byte[] bytes) {
-    ClassLoader loader = host.getClassLoader();
-    return loader != null
-        && !(loader instanceof AgentLoader)
-        && !CodeOrigin.isJdk(host.getName().replace('.', '/'), host.getModule(), loader)
-        && !callsLambdaBody(bytes);
+    return CodeOrigin.isProgram(host) && !callsLambdaBody(bytes);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.twins;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.context.CodeLocation;
@@ -93,8 +92,7 @@ record TwinPass(
     for (Class<?> type : instrumentation.getAllLoadedClasses()) {
       ClassLoader loader = type.getClassLoader();
       if (instrumentation.isModifiableClass(type)
-          && !(loader instanceof AgentLoader)
-          && !CodeOrigin.isJdk(type.getName().replace('.', '/'), type.getModule(), loader)
+          && CodeOrigin.isProgram(type)
           && concerns(loader, type.getName(), type.getProtectionDomain())) {
         loaded.add(type);
       }
