@@ -1,5 +1,7 @@
 package dev.redflag.happensbefore;
 
+import org.objectweb.asm.Type;
+
 /**
  * Which methods of a class a row is about.
  *
@@ -56,50 +58,11 @@ public record MethodPattern(String name, String parameters) {
   /** The parameters of a method descriptor as patterns write them. */
   public static String parametersOf(String descriptor) {
     StringBuilder text = new StringBuilder();
-    int i = 1;
-    while (descriptor.charAt(i) != ')') {
-      if (i > 1) {
-        text.append(',');
-      }
-      int dimensions = 0;
-      while (descriptor.charAt(i) == '[') {
-        dimensions++;
-        i++;
-      }
-      char c = descriptor.charAt(i);
-      if (c == 'L') {
-        int end = descriptor.indexOf(';', i);
-        int from = i + 1;
-        for (int k = from; k < end; k++) {
-          char d = descriptor.charAt(k);
-          if (d == '/' || d == '$') {
-            from = k + 1;
-          }
-        }
-        text.append(descriptor, from, end);
-        i = end + 1;
-      } else {
-        text.append(primitive(c));
-        i++;
-      }
-      for (; dimensions > 0; dimensions--) {
-        text.append("[]");
-      }
+    for (Type parameter : Type.getArgumentTypes(descriptor)) {
+      String type = parameter.getClassName();
+      int from = Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1;
+      text.append(text.isEmpty() ? "" : ",").append(type, from, type.length());
     }
     return text.toString();
-  }
-
-  private static String primitive(char c) {
-    return switch (c) {
-      case 'Z' -> "boolean";
-      case 'B' -> "byte";
-      case 'C' -> "char";
-      case 'S' -> "short";
-      case 'I' -> "int";
-      case 'J' -> "long";
-      case 'F' -> "float";
-      case 'D' -> "double";
-      default -> throw new IllegalArgumentException("not a descriptor: " + c);
-    };
   }
 }

@@ -92,7 +92,7 @@ public final class RuleSet {
     return new RuleSet();
   }
 
-  static String resource(String path) {
+  public static String resource(String path) {
     try (InputStream in = RuleSet.class.getResourceAsStream(path)) {
       if (in == null) {
         throw new IllegalStateException("no rule file " + path);

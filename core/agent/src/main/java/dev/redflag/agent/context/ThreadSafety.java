@@ -1,14 +1,12 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.happensbefore.JdkFact;
+import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.roles.RoleFact;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -24,9 +22,10 @@ enum ThreadSafety {
   NO_SIGN;
 
   static ThreadSafety of(ClassNode code) {
-    List<String> annotations = new ArrayList<>();
-    addSimpleNames(code.visibleAnnotations, annotations);
-    addSimpleNames(code.invisibleAnnotations, annotations);
+    List<String> annotations =
+        RecordedMethod.annotationsOf(code.visibleAnnotations, code.invisibleAnnotations).stream()
+            .map(mark -> AnnotatedCode.simpleName(mark.desc))
+            .toList();
     if (annotations.contains("NotThreadSafe")) {
       return DECLARED_UNSAFE;
     }
@@ -36,14 +35,6 @@ enum ThreadSafety {
             || code.fields.stream().anyMatch(ThreadSafety::synchronizes)
             || code.methods.stream().anyMatch(ThreadSafety::synchronizes);
     return intended ? INTENDED : NO_SIGN;
-  }
-
-  private static void addSimpleNames(@Nullable List<AnnotationNode> annotations, List<String> to) {
-    if (annotations != null) {
-      for (AnnotationNode annotation : annotations) {
-        to.add(AnnotatedCode.simpleName(annotation.desc));
-      }
-    }
   }
 
   private static boolean synchronizes(FieldNode field) {

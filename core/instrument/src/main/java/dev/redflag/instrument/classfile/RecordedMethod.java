@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -106,9 +107,14 @@ public class RecordedMethod extends MethodNode {
 
   /** Returns the annotations of a method, including those that reflection does not show. */
   public static List<AnnotationNode> annotationsOf(MethodNode method) {
-    List<AnnotationNode> all = new ArrayList<>();
-    all.addAll(Objects.requireNonNullElse(method.visibleAnnotations, List.of()));
-    all.addAll(Objects.requireNonNullElse(method.invisibleAnnotations, List.of()));
+    return annotationsOf(method.visibleAnnotations, method.invisibleAnnotations);
+  }
+
+  /** Joins the two lists in which ASM keeps the annotations of a declaration. */
+  public static List<AnnotationNode> annotationsOf(
+      @Nullable List<AnnotationNode> visible, @Nullable List<AnnotationNode> invisible) {
+    List<AnnotationNode> all = new ArrayList<>(Objects.requireNonNullElse(visible, List.of()));
+    all.addAll(Objects.requireNonNullElse(invisible, List.of()));
     return all;
   }
 

@@ -18,7 +18,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -62,14 +61,9 @@ public final class MethodPurposes {
         type.methods.stream()
             .filter(m -> m.name.equals(name) && (m.access & Opcodes.ACC_BRIDGE) == 0)
             .toList();
+    int line = frame.getLineNumber();
     List<MethodNode> atLine =
-        named.stream()
-            .filter(
-                m ->
-                    codeOf(m)
-                        .anyMatch(
-                            i -> i instanceof LineNumberNode n && n.line == frame.getLineNumber()))
-            .toList();
+        named.stream().filter(m -> line >= 0 && !Instructions.onLine(m, line).isEmpty()).toList();
     return atLine.isEmpty() ? named : atLine;
   }
 

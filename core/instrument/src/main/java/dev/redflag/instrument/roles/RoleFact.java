@@ -1,10 +1,7 @@
 package dev.redflag.instrument.roles;
 
+import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.text.Glob;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -76,14 +73,11 @@ public enum RoleFact {
   private static final Set<RoleFact> OF_ANNOTATIONS = EnumSet.noneOf(RoleFact.class);
 
   static {
-    try (InputStream in = Objects.requireNonNull(RoleFact.class.getResourceAsStream("roles.txt"))) {
-      for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
-        if (!line.isBlank() && !line.startsWith("#")) {
-          addRow(line.strip().split(" ", -1));
-        }
+    for (String line :
+        RuleSet.resource("/dev/redflag/instrument/roles/roles.txt").split("\n", -1)) {
+      if (!line.isBlank() && !line.startsWith("#")) {
+        addRow(line.strip().split(" ", -1));
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

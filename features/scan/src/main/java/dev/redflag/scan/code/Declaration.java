@@ -1,5 +1,6 @@
 package dev.redflag.scan.code;
 
+import dev.redflag.instrument.classfile.RecordedMethod;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -25,12 +26,7 @@ public abstract class Declaration {
       @Nullable List<AnnotationNode> invisible) {
     this.name = Objects.requireNonNull(name);
     this.access = access;
-    this.annotationNodes =
-        (visible == null && invisible == null)
-            ? List.of()
-            : Stream.concat(Stream.ofNullable(visible), Stream.ofNullable(invisible))
-                .flatMap(List::stream)
-                .toList();
+    this.annotationNodes = List.copyOf(RecordedMethod.annotationsOf(visible, invisible));
     this.annotations =
         annotationNodes.isEmpty()
             ? List.of()
