@@ -24,7 +24,7 @@ public final class CodeRoles {
   private final NamePattern declared;
   private final Map<String, Role> roles = new ConcurrentHashMap<>();
 
-  final MainClassFiles mainFiles = new MainClassFiles();
+  public final MainClassFiles mainFiles = new MainClassFiles();
 
   private final Map<ClassLoader, SharedByDesign> readers =
       Collections.synchronizedMap(new WeakHashMap<>());
@@ -151,7 +151,7 @@ public final class CodeRoles {
     return isMain(type.getName()) ? type : mainClassOf(type.getSuperclass());
   }
 
-  boolean isMockOrTest(Class<?> type) {
+  public boolean isMockOrTest(Class<?> type) {
     String name = type.getName();
     return isTest(name) || name.contains("Mockito") || name.contains("EasyMock");
   }

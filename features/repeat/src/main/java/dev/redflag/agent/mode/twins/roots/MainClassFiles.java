@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
  * What all of main code shows about one class, including the code that no test loads. Callers have
  * the hooks off. Safe for use by several threads.
  */
-final class MainClassFiles {
+public final class MainClassFiles {
   private final Set<Path> roots = ConcurrentHashMap.newKeySet();
 
   /** Guarded by this object, like the indexes. */
@@ -39,17 +39,17 @@ final class MainClassFiles {
     roots.add(root);
   }
 
-  synchronized Intent intentOf(String type, SharedByDesign design) {
+  public synchronized Intent intentOf(String type, SharedByDesign design) {
     readNewRoots(design);
     return design.intentOf(type, wiring);
   }
 
-  synchronized boolean hasScopedProxy(String type, SharedByDesign design) {
+  public synchronized boolean hasScopedProxy(String type, SharedByDesign design) {
     readNewRoots(design);
     return design.hasScopedProxy(type, wiring);
   }
 
-  synchronized Set<CodeSymbol> startsOfCalls(
+  public synchronized Set<CodeSymbol> startsOfCalls(
       String type, String method, SharedByDesign design, Predicate<CodeSymbol> isStart) {
     readNewRoots(design);
     return calls.startsOf(type, method, design.facts, isStart);
