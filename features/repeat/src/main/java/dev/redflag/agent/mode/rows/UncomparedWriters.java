@@ -1,8 +1,8 @@
 package dev.redflag.agent.mode.rows;
 
 import dev.redflag.agent.mode.rows.call.ServiceCall;
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.output.RehearsalLog;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.instrument.mode.rows.CallWeaver;
 import dev.redflag.runtime.work.RunningTests;
 import java.util.Iterator;

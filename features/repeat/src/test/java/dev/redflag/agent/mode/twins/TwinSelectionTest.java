@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.mode.twins.TwinSelection.Mode;
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.round.Rounds;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.TwinOptions;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.instrument.config.NamePattern;
 import java.util.List;

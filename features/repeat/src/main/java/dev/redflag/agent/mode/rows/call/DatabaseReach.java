@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.rows.call;
 
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.agent.repeat.LibraryObjects;
 import dev.redflag.agent.repeat.ObjectFields;
 import dev.redflag.agent.tests.Reflective;

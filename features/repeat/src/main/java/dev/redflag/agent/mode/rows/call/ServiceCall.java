@@ -2,7 +2,7 @@ package dev.redflag.agent.mode.rows.call;
 
 import dev.redflag.agent.mode.rows.jdbc.CallOutcome;
 import dev.redflag.agent.mode.rows.jdbc.TestTransaction;
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.agent.repeat.Hidden;
 import dev.redflag.agent.repeat.ObjectFields;
 import dev.redflag.agent.repeat.ThreadMocks;

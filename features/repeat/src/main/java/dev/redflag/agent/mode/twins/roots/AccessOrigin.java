@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.roots;
 
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayDeque;

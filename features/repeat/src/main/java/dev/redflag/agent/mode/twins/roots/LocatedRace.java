@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.roots;
 
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;

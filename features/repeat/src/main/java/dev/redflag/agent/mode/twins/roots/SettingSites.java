@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.twins.roots;
 
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.roles.MethodPurposes;
 import dev.redflag.instrument.roles.MethodRole;

@@ -1,11 +1,11 @@
 package dev.redflag.agent.mode.twins.round;
 
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.roots.HeldRaces;
 import dev.redflag.agent.mode.twins.roots.MainCode;
 import dev.redflag.agent.mode.twins.roots.Parties;
 import dev.redflag.agent.mode.twins.roots.Roots;
 import dev.redflag.agent.mode.twins.roots.Ruling;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceScreen;
 import dev.redflag.runtime.thread.TestCase;

@@ -1,6 +1,6 @@
 package dev.redflag.agent.mode.twins.round;
 
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;

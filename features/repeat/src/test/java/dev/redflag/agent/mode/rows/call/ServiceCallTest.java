@@ -2,7 +2,7 @@ package dev.redflag.agent.mode.rows.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.instrument.config.NamePattern;
 import java.io.InputStream;
 import java.sql.DriverManager;

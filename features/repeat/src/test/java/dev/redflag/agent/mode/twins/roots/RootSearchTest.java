@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.twins.roots;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.instrument.config.NamePattern;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;

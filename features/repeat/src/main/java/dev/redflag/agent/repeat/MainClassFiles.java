@@ -1,4 +1,4 @@
-package dev.redflag.agent.mode.twins.roots;
+package dev.redflag.agent.repeat;
 
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.output.RunNotices;
