@@ -1,13 +1,12 @@
 package dev.redflag.agent.mode.twins;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.mode.twins.roots.CodeRoles;
 import dev.redflag.agent.mode.twins.roots.SettingSites;
 import dev.redflag.agent.mode.twins.round.TwinLog;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.repeat.CodeRoles;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
@@ -93,8 +92,7 @@ record TwinPass(
     for (Class<?> type : instrumentation.getAllLoadedClasses()) {
       ClassLoader loader = type.getClassLoader();
       if (instrumentation.isModifiableClass(type)
-          && !(loader instanceof AgentLoader)
-          && !CodeOrigin.isJdk(type.getName().replace('.', '/'), type.getModule(), loader)
+          && CodeOrigin.isProgram(type)
           && concerns(loader, type.getName(), type.getProtectionDomain())) {
         loaded.add(type);
       }
