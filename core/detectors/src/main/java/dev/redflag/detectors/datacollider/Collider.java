@@ -5,6 +5,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.sampling.ArmedSite;
 import dev.redflag.runtime.mode.sampling.Chance;
 import dev.redflag.runtime.mode.sampling.Clock;
+import dev.redflag.runtime.mode.sampling.ConflictExcuse;
 import dev.redflag.runtime.mode.sampling.HeldLocks;
 import dev.redflag.runtime.mode.sampling.PauseEngine;
 import dev.redflag.runtime.mode.sampling.Place;
@@ -13,9 +14,7 @@ import dev.redflag.runtime.mode.sampling.ThreadMethods;
 import dev.redflag.runtime.mode.sampling.WaitBudget;
 import dev.redflag.runtime.mode.sampling.WaitingAccess;
 import dev.redflag.runtime.race.Faults;
-import dev.redflag.runtime.race.RaceRecord;
 import java.util.Arrays;
-import java.util.function.Predicate;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -180,7 +179,7 @@ public final class Collider extends PauseEngine {
   }
 
   /** Sets how the conflicts of optimistic reads are recognized, which are not reported. */
-  public void excuse(Predicate<RaceRecord> optimisticReads) {
+  public void excuse(ConflictExcuse optimisticReads) {
     lock.excuse(optimisticReads);
   }
 

@@ -9,7 +9,6 @@ import dev.redflag.runtime.mode.sampling.RetiredSites;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -60,8 +59,8 @@ public final class NearMisses {
   /** By number. Written under this object's monitor, which also guards the two collections. */
   private volatile @Nullable WatchedSite[] sites = new WatchedSite[64];
 
-  private final Set<WatchedSite> lasting = new LinkedHashSet<>();
-  private Set<String> undersampled = new LinkedHashSet<>();
+  private final Set<WatchedSite> lasting = new HashSet<>();
+  private Set<String> undersampled = new HashSet<>();
 
   /** The other fields are used without synchronization, like those of a {@link WatchedSite}. */
   private Chance chance = new Chance(0, 0);
@@ -165,7 +164,7 @@ public final class NearMisses {
   /** Returns the classes with a site that has retired before its near miss could be tested. */
   public synchronized Set<String> takeUndersampled() {
     Set<String> taken = undersampled;
-    undersampled = new LinkedHashSet<>();
+    undersampled = new HashSet<>();
     return taken;
   }
 

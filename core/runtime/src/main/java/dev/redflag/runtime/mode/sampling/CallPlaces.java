@@ -9,22 +9,11 @@ import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateOwners;
 import dev.redflag.runtime.memory.Memory;
-import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -48,20 +37,20 @@ public final class CallPlaces {
 
   private static final int TO_STRING = StateTable.number("toString", "");
 
-  private static final Set<Class<?>> WITHOUT_LOCK =
+  private static final Set<String> WITHOUT_LOCK =
       Set.of(
-          StringBuilder.class,
-          PrintStream.class,
-          PrintWriter.class,
-          ArrayList.class,
-          LinkedList.class,
-          ArrayDeque.class,
-          HashSet.class,
-          LinkedHashSet.class,
-          TreeSet.class,
-          HashMap.class,
-          LinkedHashMap.class,
-          TreeMap.class);
+          "java.lang.StringBuilder",
+          "java.io.PrintStream",
+          "java.io.PrintWriter",
+          "java.util.ArrayList",
+          "java.util.LinkedList",
+          "java.util.ArrayDeque",
+          "java.util.HashSet",
+          "java.util.LinkedHashSet",
+          "java.util.TreeSet",
+          "java.util.HashMap",
+          "java.util.LinkedHashMap",
+          "java.util.TreeMap");
 
   /** What a call does to the structure of its object. */
   enum Effect {
@@ -103,7 +92,7 @@ public final class CallPlaces {
 
   /** Returns true if the methods of an object read their arguments before they take any lock. */
   public static boolean takesNoLock(@Nullable Object receiver) {
-    return receiver != null && WITHOUT_LOCK.contains(receiver.getClass());
+    return receiver != null && WITHOUT_LOCK.contains(receiver.getClass().getName());
   }
 
   /** Returns the place that a call reads through an argument, if that is a JDK collection. */

@@ -1,8 +1,7 @@
 package dev.redflag.runtime.mode.sampling;
 
-import java.util.ConcurrentModificationException;
+import dev.redflag.runtime.memory.Memory;
 import java.util.List;
-import java.util.NoSuchElementException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +16,10 @@ public final class FailureTraces {
   /** The exceptions whose constructors call {@link #record}. */
   public static final List<Class<?>> KINDS =
       List.of(
-          ConcurrentModificationException.class,
+          Memory.jdkClass("java.util.ConcurrentModificationException"),
           ArrayIndexOutOfBoundsException.class,
           IndexOutOfBoundsException.class,
-          NoSuchElementException.class,
+          Memory.jdkClass("java.util.NoSuchElementException"),
           ClassCastException.class,
           NullPointerException.class,
           NumberFormatException.class);

@@ -3,7 +3,6 @@ package dev.redflag.runtime.mode.sampling;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;
-import java.util.function.Predicate;
 
 /**
  * The lock under which threads wait before their accesses and are caught there: a thread that is
@@ -23,7 +22,7 @@ public final class WaitingRoom {
   private final HeldLocks locks;
 
   /** Recognizes the conflicts that are no races; null if all are. */
-  private volatile Predicate<RaceRecord> excuse;
+  private volatile ConflictExcuse excuse;
 
   /** Guarded by this. */
   private long excused;
@@ -144,8 +143,8 @@ public final class WaitingRoom {
     }
   }
 
-  /** Leaves the conflicts that a predicate accepts unreported. It is called without this lock. */
-  public synchronized void excuse(Predicate<RaceRecord> conflicts) {
+  /** Leaves some conflicts unreported. The excuse is called without this lock. */
+  public synchronized void excuse(ConflictExcuse conflicts) {
     excuse = conflicts;
     excused = 0;
   }
@@ -155,7 +154,7 @@ public final class WaitingRoom {
   }
 
   private void report(RaceRecord made, int site, int otherSite) {
-    if (excuse == null || !excuse.test(made)) {
+    if (excuse == null || !excuse.excuses(made)) {
       Races.caught(made, site, otherSite);
     } else {
       synchronized (this) {

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.datacollider;
 
+import dev.redflag.runtime.mode.sampling.ConflictExcuse;
 import dev.redflag.runtime.race.RaceRecord;
 import java.lang.instrument.Instrumentation;
 import java.util.Arrays;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.MethodNode;
  * such a read. Thread-safe.
  */
 @NullMarked
-final class OptimisticReads implements Predicate<RaceRecord> {
+final class OptimisticReads implements ConflictExcuse {
 
   private final Instrumentation instrumentation;
 
@@ -34,7 +34,7 @@ final class OptimisticReads implements Predicate<RaceRecord> {
   }
 
   @Override
-  public boolean test(RaceRecord race) {
+  public boolean excuses(RaceRecord race) {
     List<StackTraceElement> frames =
         Stream.of(race.current(), race.earlier())
             .filter(access -> !access.write())
