@@ -28,9 +28,6 @@ public final class HeapGrowth {
   /** The multiple of its allowance that the heap may reach while a test runs. */
   private static final int EXCESS_DURING_TEST = 4;
 
-  /** A test JVM may always use half of its heap limit, up to this. Builds run several at once. */
-  private static final long TEST_ALLOWANCE = 2L << 30;
-
   private static final long CHECKING = Memory.offset(HeapGrowth.class, "checking");
 
   /** The heap of the JVM. */
@@ -40,7 +37,6 @@ public final class HeapGrowth {
   }
 
   private final Heap heap;
-  private volatile long freeGrowth;
   private long allowance;
   private long shadowsAtCollection;
   private long lastEndNanos;
@@ -76,15 +72,7 @@ public final class HeapGrowth {
     check(shadowsCreated, EXCESS_DURING_TEST);
   }
 
-  /** Spares a test JVM, which ends soon anyway, all collections while it is far from its limit. */
-  public void onTestsRunning() {
-    freeGrowth = Math.min(TEST_ALLOWANCE, heap.max() / 2);
-  }
-
   private void check(long shadowsCreated, int excess) {
-    if (heap.committed() <= freeGrowth) {
-      return;
-    }
     if (Memory.U.compareAndSetInt(this, CHECKING, 0, 1)) {
       try {
         checkAlone(shadowsCreated, excess);

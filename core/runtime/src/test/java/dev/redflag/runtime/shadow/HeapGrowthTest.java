@@ -11,7 +11,6 @@ class HeapGrowthTest {
   private static final class FakeHeap implements HeapGrowth.Heap {
     long committed = 32 * MB;
     long live = 20 * MB;
-    long max = 8192 * MB;
     long now;
     int collections;
     boolean collects = true;
@@ -23,7 +22,7 @@ class HeapGrowthTest {
 
     @Override
     public long max() {
-      return max;
+      return 8192 * MB;
     }
 
     @Override
@@ -112,21 +111,5 @@ class HeapGrowthTest {
     grow(1000, 500, 100);
     grow(2000, 500, 100);
     assertThat(heap.collections).isOne();
-  }
-
-  @Test
-  void aTestJvmIsCollectedOnlyNearItsLimitOrAboveTwoGigabytes() {
-    growth.onTestsRunning();
-    grow(2000, 1000, 100);
-    assertThat(heap.collections).isZero();
-    grow(2100, 1000, 100);
-    assertThat(heap.committed).isEqualTo(60 * MB);
-
-    heap.max = 1000 * MB;
-    growth.onTestsRunning();
-    grow(490, 1000, 100);
-    assertThat(heap.committed).isEqualTo(490 * MB);
-    grow(510, 1000, 100);
-    assertThat(heap.committed).isEqualTo(60 * MB);
   }
 }

@@ -55,9 +55,6 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
    */
   @Override
   public void shadowsGrew() {
-    if (RunningTests.haveStarted()) {
-      growth.onTestsRunning();
-    }
     if (RunningTests.isAnyRunning()) {
       growth.checkDuringTest(ShadowRoom.created());
     } else {
@@ -67,7 +64,6 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
 
   /** Makes up for a collection that the previous test was spared. */
   void beforeTest() {
-    growth.onTestsRunning();
     growth.check(ShadowRoom.created());
   }
 
