@@ -166,6 +166,22 @@ class NearMissTest {
   }
 
   @Test
+  void aFailedCollectionRevivesOnlyTheFadedCallsOfItsUsers() {
+    Site site = new Site(HERE, "m", null, 1, 1, null, "java.util.List", "clear", "()V", false);
+    int call = collider.add(new ArmedSite(site, Sites.register(site), true));
+    collider.watch(call, true);
+    nearMisses.retire(call);
+    nearMisses.retire(read);
+
+    nearMisses.reviveCallsIn(Set.of("other.User"));
+    assertThat(RetiredSites.RETIRED[call]).isTrue();
+
+    nearMisses.reviveCallsIn(Set.of(HERE));
+    assertThat(RetiredSites.RETIRED[call]).isFalse();
+    assertThat(RetiredSites.RETIRED[read]).isTrue();
+  }
+
+  @Test
   void aLastingSiteWaitsForNewCredit() {
     int lasting = site(false, false);
     repeat(2 * NearMisses.CREDIT, lasting);
