@@ -35,6 +35,7 @@ class SharingIT {
         List.of(
             sources.resolve("ShopTest.java"),
             sources.resolve("MoreTest.java"),
+            sources.resolve("HousekeepingTest.java"),
             Exploring.SOURCES.resolve("tests/RunTests.java")),
         tests,
         "-cp",
@@ -123,5 +124,16 @@ class SharingIT {
         .contains(
             "1 of 1 test used a second thread. Which classes were shared is not known, because fast mode");
     assertThat(user().run().coverage().sharing().classes()).isEmpty();
+  }
+
+  @Test
+  void aPeriodicTaskOfTheRunnerIsNoSecondThread() {
+    String classPath = user().classes() + File.pathSeparator + Exploring.junit();
+    Outcome outcome =
+        user()
+            .redflag(
+                "run", "--", Jdk.running().java().toString(), "-cp", classPath, "HousekeepingTest");
+
+    assertThat(outcome.stderr()).contains("1 of 2 tests used a second thread.");
   }
 }

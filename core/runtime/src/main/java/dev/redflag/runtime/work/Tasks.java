@@ -49,7 +49,9 @@ public final class Tasks {
     if (work != null) {
       work.test().contacts.onSubmit(task);
     }
-    TestCase test = Attribution.likelyTest(t);
+    // A runner's periodic task, which submits itself again, synchronizes with every test.
+    boolean ofRunner = work == null && t.activity.precedesTests;
+    TestCase test = ofRunner ? null : Attribution.likelyTest(t);
     if (test == null) {
       SUBMISSIONS.get(task).work = null;
     } else if (work != null && work.source() == Work.Source.TASK) {
