@@ -26,6 +26,9 @@ public record ExploredTest(
   /** The reason for a test for which the option {@code total} has left no time. */
   public static final String OUT_OF_TIME = "the total time was used up";
 
+  /** The reason for a test that is not worth exploring. */
+  public static final String NO_SECOND_THREAD = "it uses no second thread";
+
   /** The reason for a subject all of whose schedules were given up. */
   public static final String NONE_ENDED = "no schedule ended within its limits";
 

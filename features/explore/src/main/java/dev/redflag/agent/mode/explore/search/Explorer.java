@@ -11,8 +11,6 @@ import java.util.function.Supplier;
 
 /** Runs schedules in this JVM, for one subject at a time. Callers have the detector's hooks off. */
 public final class Explorer {
-  /** The reason that the report gives for a test that is not worth exploring. */
-  public static final String NO_SECOND_THREAD = "it uses no second thread";
 
   final ExploreOptions options;
   final ScheduleStore store;

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.explore.search;
 
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ record Stop(Stopped kind, @Nullable String reason, Sequel sequel) {
   static final Stop NEXT_SCHEDULE = new Stop(Stopped.TIME, null, Sequel.NEXT_SCHEDULE);
   static final Stop SKIPPED = new Stop(Stopped.NOT_EXPLORED, "it skips itself", Sequel.NONE);
   static final Stop ONE_THREAD =
-      new Stop(Stopped.NOT_EXPLORED, Explorer.NO_SECOND_THREAD, Sequel.NONE);
+      new Stop(Stopped.NOT_EXPLORED, ExploredTest.NO_SECOND_THREAD, Sequel.NONE);
   static final Stop NOT_REPEATABLE =
       new Stop(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM", Sequel.JVM_PER_SCHEDULE);
   static final Stop SKIPPED_IF_LATE =

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.explore.tests;
 
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.SearchResult;
 import dev.redflag.agent.mode.explore.worker.Investigation;
@@ -196,7 +195,7 @@ final class ClassWorkers {
   private boolean wasRefused(Reply reply) {
     ExploredTest test = reply.search().test();
     return !test.isExplored()
-        && !Explorer.NO_SECOND_THREAD.equals(test.reason())
+        && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
         && !supervisor.isOverdue();
   }
 

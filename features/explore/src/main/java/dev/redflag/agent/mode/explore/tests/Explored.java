@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Investigation;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.analysis.explore.Exploration;
@@ -30,6 +29,6 @@ record Explored(
     ExploredTest entry = exploration.tests().get(0);
     return entry.distinct() > 0
         || ExploredTest.OUT_OF_TIME.equals(entry.reason())
-        || Explorer.NO_SECOND_THREAD.equals(entry.reason());
+        || ExploredTest.NO_SECOND_THREAD.equals(entry.reason());
   }
 }

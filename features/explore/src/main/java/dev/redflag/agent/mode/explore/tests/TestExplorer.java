@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode.explore.tests;
 
-import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.worker.Results;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
@@ -168,7 +167,7 @@ public final class TestExplorer implements TestExtension {
         || (result == Result.FAILED && !test.isMarked() && !execution.contacts.usedThread)) {
       reason = Explorations.DID_NOT_PASS;
     } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
-      reason = Explorer.NO_SECOND_THREAD;
+      reason = ExploredTest.NO_SECOND_THREAD;
     } else {
       Explored explored =
           explorations()

@@ -17,9 +17,11 @@ import dev.redflag.runtime.race.Races;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * its tear-down never. A request for another class starts that class in place of the tear-down.
  */
 public final class WorkerTests extends ControlledTests {
+  private static final int MAX_CAUSES = 50;
+
   private final ControlledJvm jvm;
   private final WorkerChannel channel;
   private final Function<String, TestLauncher> launchers;
@@ -88,12 +92,20 @@ public final class WorkerTests extends ControlledTests {
     String reason =
         failure == null
             ? "a worker JVM did not reach it"
-            : "its class failed in a worker JVM ("
-                + failure.toString().lines().findFirst().orElse("")
-                + ")";
+            : "its class failed in a worker JVM (" + describe(failure) + ")";
     while (wanted().className().equals(runningClass)) {
       answer(current -> channel.refuse(current, state, wanted().name(), reason));
     }
+  }
+
+  /** A framework wraps the cause, such as a locked file, in exceptions that say little. */
+  private static String describe(Throwable failure) {
+    List<String> chain =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+            .limit(MAX_CAUSES)
+            .map(cause -> cause.toString().lines().findFirst().orElse(""))
+            .toList();
+    return chain.get(0) + (chain.size() == 1 ? "" : ", caused by " + chain.get(chain.size() - 1));
   }
 
   private Target target() {

@@ -1,7 +1,6 @@
 package dev.redflag.agent.mode.explore.worker;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.mode.explore.search.Explorer;
 import dev.redflag.agent.mode.explore.search.FileReplay;
 import dev.redflag.agent.mode.explore.search.Limits;
 import dev.redflag.agent.mode.explore.search.ScheduleStore;
@@ -133,7 +132,7 @@ public final class Results {
   public Exploration add(Exploration exploration) {
     ExploredTest test = exploration.tests().get(0);
     if (!test.isExplored()
-        && !Explorer.NO_SECOND_THREAD.equals(test.reason())
+        && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
         && !ExploredTest.OUT_OF_TIME.equals(test.reason())) {
       RunNotices.add(
           Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");

@@ -56,9 +56,9 @@ public final class Worker implements OtherJvm {
   private int requests;
 
   private int lastFindings;
+  private volatile boolean isClosed;
 
-  private Worker(
-      WorkerDirectory directory, Process process, Consumer<Run> reports, Supervisor supervisor) {
+  Worker(WorkerDirectory directory, Process process, Consumer<Run> reports, Supervisor supervisor) {
     this.supervisor = supervisor;
     this.directory = directory;
     this.process = process;
@@ -120,8 +120,21 @@ public final class Worker implements OtherJvm {
     }
   }
 
+  /** When this JVM ends, another thread closes the worker. That is no fault of the search. */
   private Reply ask(Request request, String name) throws IOException {
     send(request);
+    try {
+      return awaitReply(request, name);
+    } catch (IOException e) {
+      if (!isClosed) {
+        throw e;
+      }
+      SearchResult result = SearchResult.notExplored(name, "the run ended during its search");
+      return new Reply(request.number(), Reply.State.DONE, result, null, 0);
+    }
+  }
+
+  private Reply awaitReply(Request request, String name) throws IOException {
     Reply last = null;
     long deadline = after(START_MILLIS);
     boolean alive = true;
@@ -242,6 +255,7 @@ public final class Worker implements OtherJvm {
   /** Kills the worker and the processes that it has started, and deletes its files. */
   @Override
   public void close() {
+    isClosed = true;
     List<ProcessHandle> descendants = process.descendants().toList();
     process.destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);

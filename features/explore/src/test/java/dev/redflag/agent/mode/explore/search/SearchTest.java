@@ -56,7 +56,7 @@ class SearchTest {
   @Test
   void aTestWithOneThreadIsNotExplored() {
     assertThat(new ScriptedSubject("rw").search(limits(9, true, 0), directory).test().reason())
-        .isEqualTo(Explorer.NO_SECOND_THREAD);
+        .isEqualTo(ExploredTest.NO_SECOND_THREAD);
   }
 
   @Test
