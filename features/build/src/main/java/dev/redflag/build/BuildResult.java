@@ -228,8 +228,13 @@ public final class BuildResult {
               .stripTrailing());
     }
     if (verdict == Verdict.INCOMPLETE || (verdict == Verdict.NOTHING_CHECKED && !moduleOnly)) {
+      // Each test can have a warning, which would bury the fault.
+      List<Notice> others =
+          run.notices().stream()
+              .filter(n -> verdict == Verdict.INCOMPLETE && n.kind() == Notice.Kind.WARNING)
+              .toList();
       throw new BuildException(
-          "Redflag could not check the tests:\n" + text.notices().stripTrailing());
+          "Redflag could not check the tests:\n" + text.noticesWithout(others).stripTrailing());
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.redflag.deep;
 
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Printable;
@@ -29,14 +31,16 @@ import java.util.stream.Collectors;
 record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) {
   private static final int MAX_ENTRIES = 10;
   private static final int MAX_SENTENCE = 300;
+  private static final int FEW_SCHEDULES = 10;
 
   String text(List<Notice> omissions) {
     List<String> lines = new ArrayList<>(List.of(""));
     addLimits(omissions, lines);
     List<Result> entries = Entries.of(run, policy);
-    if (!entries.isEmpty()) {
-      lines.addAll(List.of("", "Found, with the strongest evidence first:"));
-    }
+    lines.add(
+        entries.isEmpty()
+            ? "Found no bug to report in what was checked."
+            : "Found, with the strongest evidence first:");
     for (int i = 0; i < Math.min(MAX_ENTRIES, entries.size()); i++) {
       addEntry(i + 1, entries.get(i), lines);
     }
@@ -66,12 +70,12 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
     Twinning twins = sharing == null ? null : sharing.twins();
     if (twins != null && twins.twinned() < twins.tests()) {
       limits.add(
-          "only "
-              + twins.twinned()
+          (twins.tests() - twins.twinned())
               + " of "
               + Plural.of(twins.tests(), "test")
-              + " could run as twins; the report says why.");
+              + " could not run as twins; the report says why.");
     }
+    addShortSearches(limits);
     List<String> untested =
         sharing == null
             ? List.of()
@@ -97,7 +101,30 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
       lines.add("Not checked:");
       limits.forEach(
           limit -> lines.add("  " + Character.toUpperCase(limit.charAt(0)) + limit.substring(1)));
+      lines.add("");
     }
+  }
+
+  private void addShortSearches(List<String> limits) {
+    Exploration exploration = run.exploration();
+    if (exploration == null) {
+      return;
+    }
+    List<ExploredTest> concurrent =
+        exploration.tests().stream()
+            .filter(test -> !ExploredTest.NO_SECOND_THREAD.equals(test.reason()))
+            .toList();
+    long cutOff = concurrent.stream().filter(Answer::isCutOff).count();
+    if (cutOff > 0) {
+      limits.add(
+          "exploration ran fewer than %d schedules for %d of %s; the report says why."
+              .formatted(FEW_SCHEDULES, cutOff, Plural.of(concurrent.size(), "concurrent test")));
+    }
+  }
+
+  private static boolean isCutOff(ExploredTest test) {
+    return !test.isExplored()
+        || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 
   private void addEntry(int number, Result result, List<String> lines) {

@@ -34,6 +34,8 @@ final class Entries {
     }
   }
 
+  private static final String LITERALS = "'[^']*'|\\d+";
+
   private Entries() {}
 
   /** Returns the result that stands for each bug. */
@@ -102,6 +104,19 @@ final class Entries {
     } else {
       causes.add("method " + Description.of(result).subject());
     }
+    if (result instanceof RowRace race) {
+      String check = race.steps().get(0).sql().replaceAll(LITERALS, "");
+      causes.add("statements " + List.of(race.table(), check, sitesOf(race)));
+    }
     return causes;
+  }
+
+  /** A controller and the service that it calls run the same statements, but commit elsewhere. */
+  private static List<String> sitesOf(RowRace race) {
+    return race.steps().stream()
+        .filter(step -> !step.sql().equals("commit"))
+        .map(RowRace.Step::location)
+        .distinct()
+        .toList();
   }
 }

@@ -1,0 +1,77 @@
+package dev.redflag.deep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.rows.Rehearsals;
+import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AnswerTest {
+  private static String answerAfter(ExploredTest... tests) {
+    Exploration exploration = new Exploration(0, 0, 0, 0, List.of(), Map.of(), List.of(tests));
+    Run run =
+        new Run(
+            new Tool("0", "", ""), List.of(), Coverage.NONE, List.of(), exploration, null, null);
+    return new Answer(run, FailurePolicy.ALL, result -> "").text(List.of());
+  }
+
+  private static ExploredTest explored(String test, int schedules, Stopped how) {
+    return new ExploredTest(test, schedules, schedules, 0, 0, how, null, null, null);
+  }
+
+  @Test
+  void concurrentTestsWithFewSchedulesOrNoneAreCounted() {
+    assertThat(
+            answerAfter(
+                ExploredTest.notExplored("A#slow", ExploredTest.NONE_ENDED),
+                ExploredTest.notExplored("A#late", ExploredTest.OUT_OF_TIME),
+                ExploredTest.notExplored("A#alone", ExploredTest.NO_SECOND_THREAD),
+                explored("A#cutOff", 1, Stopped.TIME),
+                explored("A#long", 94, Stopped.TIME),
+                explored("A#small", 2, Stopped.NOTHING_NEW)))
+        .contains("Exploration ran fewer than 10 schedules for 3 of 5 concurrent tests");
+  }
+
+  @Test
+  void aCompleteSearchWithoutAnEntrySaysOnlyThat() {
+    assertThat(answerAfter(explored("A#a", 100, Stopped.SCHEDULES)))
+        .isEqualTo("\nFound no bug to report in what was checked.\n\n");
+  }
+
+  private static RowRace extraRow(String method, String check) {
+    List<RowRace.Step> steps =
+        List.of(
+            new RowRace.Step(1, check, "Dao.query(Dao.java:1)"),
+            new RowRace.Step(2, "insert into member", "Dao.update(Dao.java:2)"),
+            new RowRace.Step(2, "commit", method + "(Any.java:3)"));
+    RowRace.Cause cause = new RowRace.Cause(List.of(), "member", false, "");
+    return new RowRace(
+        method, "member", RowPattern.EXTRA_ROW, "A#a", "", steps, List.of(), cause, null, null);
+  }
+
+  @Test
+  void twoCallersOfTheSameStatementsAreOneBug() {
+    List<RowRace> races =
+        List.of(
+            extraRow("Members.join", "select id from member where mail = 'a' and club = 1"),
+            extraRow(
+                "MembersController.join", "select id from member where mail = 'b' and club = 2"),
+            extraRow("Members.invite", "select id from member where code = 'c'"));
+    Run run =
+        new Run(new Tool("0", "", ""), List.of(), Coverage.NONE)
+            .withRehearsals(new Rehearsals(List.of(), races, List.of(), List.of()));
+
+    assertThat(Entries.of(run, FailurePolicy.ALL))
+        .containsExactlyInAnyOrder(races.get(0), races.get(2));
+  }
+}
