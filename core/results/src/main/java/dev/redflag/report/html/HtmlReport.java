@@ -2,7 +2,6 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.run.FailurePolicy;
-import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.RaceSummary;
@@ -113,17 +112,7 @@ public final class HtmlReport {
     }
     navigation(page, html);
     html.markup("</header>\n<main>\n");
-    if (run.coverage().fast() != null) {
-      html.markup("<p class=\"notice\">");
-      html.text(
-          "Note: this run was in "
-              + run.coverage().fast().phrase()
-              + ". Races at retired sites can be missed.");
-      html.markup("</p>\n");
-    }
-    for (Notice notice : run.notices()) {
-      html.markup("<p class=\"notice\">").text("Note: " + notice.text()).markup("</p>\n");
-    }
+    NoticeSection.write(run, html);
     if (page == 0) {
       RowSection.writeAll(run.rehearsals(), sources, html);
     }

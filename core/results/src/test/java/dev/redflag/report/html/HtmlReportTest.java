@@ -10,6 +10,7 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.Golden;
 import dev.redflag.report.Samples;
@@ -185,5 +186,17 @@ class HtmlReportTest {
     assertThat(folder.resolve("index.html"))
         .content()
         .contains("0 data races</h1>", "<a href=\"#races\"><b>0</b>");
+  }
+
+  @Test
+  void manyWarningsAreFoldedButAFaultIsNot() throws IOException {
+    Run run = Samples.run().withNotices(List.of());
+    for (int i = 1; i <= 5; i++) {
+      run = run.withNotice(Notice.Kind.WARNING, "warning " + i);
+    }
+
+    assertThat(page(run.withNotice(Notice.Kind.INCOMPLETE, "a step broke"), "index.html"))
+        .containsSubsequence(
+            "Note: warning 3", "Note: a step broke", "More notes: 2", "warning 4", "warning 5");
   }
 }
