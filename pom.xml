@@ -505,6 +505,7 @@
                         <exclude>META-INF/proguard/**</exclude>
                         <exclude>META-INF/versions/**</exclude>
                         <exclude>java/redflag/**</exclude>
+                        <exclude>dev/redflag/agent/mode/features.txt</exclude>
                       </excludes>
                     </filter>
                   </filters>
