@@ -126,6 +126,15 @@ class DeepIT {
   }
 
   @Test
+  void aMistypedExclusionRepeatsNothing() throws IOException {
+    Outcome outcome = redflag("deep --allowed-hosts 192.0.2.* --not-twinned *Mial", "Mail");
+
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
+    assertThat(outcome.stderr()).contains("'*Mial'", "Nothing was repeated");
+    assertThat(calls()).hasSize(1);
+  }
+
+  @Test
   void anAllowedHostSeesRepeatedCalls() throws IOException {
     Outcome outcome = redflag("deep --allowed-hosts 192.0.2.*", "Mail");
 

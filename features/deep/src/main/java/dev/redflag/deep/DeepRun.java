@@ -8,6 +8,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Result;
+import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -136,9 +137,17 @@ public final class DeepRun {
         .collect(Collectors.toSet());
   }
 
-  private void plan(Set<Integer> likely) {
+  private void plan(Set<Integer> likely) throws IOException, OptionException {
     if (suites.stream().noneMatch(OrdinaryRun::hasTests)) {
       omissions.add("nothing was repeated, because no test of JUnit or TestNG ran.");
+      return;
+    } else if (OrdinaryRun.hasMistypedExclusion(suites, tool)) {
+      String refusal =
+          "nothing was repeated, because a pattern that matches no test may be meant for one that must run only once. Correct or remove it, or include the module of its test.";
+      synchronized (this) {
+        finished.add(
+            new Run(tool, List.of(), Coverage.NONE).withNotice(Notice.Kind.INCOMPLETE, refusal));
+      }
       return;
     }
     for (Step step : Step.values()) {

@@ -2,14 +2,20 @@ package dev.redflag.deep;
 
 import dev.redflag.agent.deep.TestLog;
 import dev.redflag.agent.deep.TestPlan;
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.UnmatchedTests;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.report.session.SessionFolder;
 import dev.redflag.text.TestPattern;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,6 +90,20 @@ final class OrdinaryRun {
         : tests.stream()
             .filter(test -> test.startsWith(type + '#') || test.startsWith(type + '$'))
             .toList();
+  }
+
+  /** Returns true if a pattern that excludes tests has matched none in any of some runs. */
+  static boolean hasMistypedExclusion(List<OrdinaryRun> all, Tool tool)
+      throws IOException, OptionException {
+    List<Run> runs = new ArrayList<>();
+    for (OrdinaryRun each : all) {
+      if (each.hasTests()) {
+        runs.add(SessionFolder.at(each.suite.directory()).outcome().merged(tool));
+      }
+    }
+    BuildLayout layout = BuildLayout.read(all.get(0).suite.directory());
+    return Run.merge(runs, tool).notices().stream()
+        .anyMatch(notice -> UnmatchedTests.isMistyped(notice, layout));
   }
 
   boolean has(String test) {

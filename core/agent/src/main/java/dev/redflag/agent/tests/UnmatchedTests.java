@@ -3,6 +3,7 @@ package dev.redflag.agent.tests;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.TestPattern;
 import java.io.File;
@@ -30,7 +31,9 @@ import org.objectweb.asm.tree.ClassNode;
  * match no test. They guard side effects, so the compiled tests are searched before the first one
  * runs.
  */
-final class UnmatchedTests {
+public final class UnmatchedTests {
+  private static final String ENDING = "' matches no test, so it excludes nothing.";
+
   private final Map<TestPattern, Option> unmatched = new LinkedHashMap<>();
   private final Options options;
   private final Consumer<String> warnings;
@@ -87,9 +90,20 @@ final class UnmatchedTests {
               + Excerpt.quoted(pattern.getKey().toString())
               + " of option '"
               + pattern.getValue().key()
-              + "' matches no test, so it excludes nothing.");
+              + ENDING);
     }
     return sentences;
+  }
+
+  /**
+   * Returns true if a notice names a pattern that matches no test, and that cannot be meant for a
+   * module which the build has left out.
+   */
+  public static boolean isMistyped(Notice notice, BuildLayout layout) {
+    return notice.text().endsWith(ENDING)
+        && layout.outputs().stream()
+            .filter(output -> output.test() && output.module() != null)
+            .noneMatch(output -> isNotCompiledYet(output.path()));
   }
 
   /** Surefire 2 shows only what goes through its own stream. */
