@@ -75,6 +75,11 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
               + Plural.of(twins.tests(), "test")
               + " could not run as twins; the report says why.");
     }
+    if (twins != null && !twins.unfinished().isEmpty()) {
+      limits.add(
+          Plural.of(twins.unfinished().size(), "test")
+              + " did not finish as twins; the report says why.");
+    }
     addShortSearches(limits);
     List<String> untested =
         sharing == null
@@ -113,6 +118,7 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
     List<ExploredTest> concurrent =
         exploration.tests().stream()
             .filter(test -> !ExploredTest.NO_SECOND_THREAD.equals(test.reason()))
+            .filter(test -> !ExploredTest.EXCLUDED.equals(test.reason()))
             .toList();
     long cutOff = concurrent.stream().filter(Answer::isCutOff).count();
     if (cutOff > 0) {
@@ -150,6 +156,10 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
     lines.add(indent + Character.toUpperCase(shown.charAt(0)) + shown.substring(1) + ".");
     if (result instanceof Failure failure && failure.suspected()) {
       failure.notes().forEach(note -> lines.add(indent + note));
+    } else if (result instanceof Finding finding && finding.context().doubt() != null) {
+      lines.add(indent + finding.context().doubt());
+    } else if (result instanceof RowRace race && race.doubt() != null) {
+      lines.add(indent + "It is only suspected, because " + race.doubt() + ".");
     }
     lines.add(indent + "Repeat: " + commands.apply(result));
   }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Twinning;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,7 @@ class AnswerTest {
                 ExploredTest.notExplored("A#slow", ExploredTest.NONE_ENDED),
                 ExploredTest.notExplored("A#late", ExploredTest.OUT_OF_TIME),
                 ExploredTest.notExplored("A#alone", ExploredTest.NO_SECOND_THREAD),
+                ExploredTest.notExplored("A#excluded", ExploredTest.EXCLUDED),
                 explored("A#cutOff", 1, Stopped.TIME),
                 explored("A#long", 94, Stopped.TIME),
                 explored("A#small", 2, Stopped.NOTHING_NEW)))
@@ -73,5 +77,44 @@ class AnswerTest {
 
     assertThat(Entries.of(run, FailurePolicy.ALL))
         .containsExactlyInAnyOrder(races.get(0), races.get(2));
+  }
+
+  @Test
+  void aSuspectedEntryGivesItsReason() {
+    RowRace proved = extraRow("Members.join", "select id from member");
+    RowRace race =
+        new RowRace(
+            proved.method(),
+            "member",
+            proved.pattern(),
+            "A#a",
+            "",
+            proved.steps(),
+            List.of(),
+            proved.cause(),
+            "a lock was held",
+            null);
+    Run run =
+        new Run(new Tool("0", "", ""), List.of(), Coverage.NONE)
+            .withRehearsals(new Rehearsals(List.of(), List.of(race), List.of(), List.of()));
+
+    assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
+        .containsSubsequence(
+            "1. Suspected: ", "only suspected, because a lock was held.", "Repeat:");
+  }
+
+  @Test
+  void twinsThatDidNotFinishAreCounted() {
+    List<Remark> unfinished = List.of(new Remark("A#slow", "it ran too long"));
+    Twinning twins =
+        new Twinning(true, 2, 2, unfinished, List.of(), List.of(), List.of(), false, List.of());
+    Run run =
+        new Run(
+            new Tool("0", "", ""),
+            List.of(),
+            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+
+    assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
+        .contains("1 test did not finish as twins");
   }
 }

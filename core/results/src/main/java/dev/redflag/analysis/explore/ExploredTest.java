@@ -29,6 +29,9 @@ public record ExploredTest(
   /** The reason for a test that is not worth exploring. */
   public static final String NO_SECOND_THREAD = "it uses no second thread";
 
+  /** The reason for a test that an option or an annotation leaves out. */
+  public static final String EXCLUDED = "it is excluded from exploration";
+
   /** The reason for a subject all of whose schedules were given up. */
   public static final String NONE_ENDED = "no schedule ended within its limits";
 

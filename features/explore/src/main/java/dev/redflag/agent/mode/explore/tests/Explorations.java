@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explores the tests of a test JVM one at a time, within their limits, and reports the results. */
 final class Explorations {
-  static final String EXCLUDED = "it is excluded from exploration";
+
   static final String DID_NOT_PASS = "its ordinary run did not pass";
 
   private static final int SCHEDULES_OF_MARKED_TEST = 1_000;

@@ -92,7 +92,7 @@ public final class InPlaceTests extends ControlledTests {
     }
     String reason;
     if (Explorations.isExcluded(missed, options)) {
-      reason = Explorations.EXCLUDED;
+      reason = ExploredTest.EXCLUDED;
     } else if (result != Result.SUCCESSFUL) {
       reason = Explorations.DID_NOT_PASS;
     } else {

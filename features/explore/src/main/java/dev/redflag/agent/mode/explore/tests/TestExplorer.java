@@ -162,7 +162,7 @@ public final class TestExplorer implements TestExtension {
     if (use == null && !test.isMarked()) {
       return null;
     } else if (isExcluded(test)) {
-      reason = Explorations.EXCLUDED;
+      reason = ExploredTest.EXCLUDED;
     } else if (result == Result.ABORTED
         || (result == Result.FAILED && !test.isMarked() && !execution.contacts.usedThread)) {
       reason = Explorations.DID_NOT_PASS;
