@@ -93,6 +93,18 @@ class Samples {
     void runs() {}
   }
 
+  static class WrapsItsCause {
+    @BeforeAll
+    static void start() {
+      if (isInWorker()) {
+        throw new IllegalStateException("no context", new Error(new Exception("locked file")));
+      }
+    }
+
+    @Explore
+    void runs() {}
+  }
+
   @TestMethodOrder(MethodOrderer.MethodName.class)
   static class Harmful {
     /** The model does not know this wait, so only the time limit can end it. */

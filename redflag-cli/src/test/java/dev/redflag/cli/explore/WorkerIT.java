@@ -213,6 +213,13 @@ class WorkerIT {
 
   @Tag("full")
   @Test
+  void aFailedSetUpNamesItsRootCause() {
+    assertThat(assertStatus(0, "", "Samples$WrapsItsCause").stderr())
+        .contains("no context, caused by java.lang.Exception: locked file");
+  }
+
+  @Tag("full")
+  @Test
   void aRaceInAWorkerFailsItsTestAndIsStored() throws IOException {
     Outcome outcome = user().test("--schedules 10 --session run.session", "Samples$RareRace");
     assertThat(outcome.stdout()).contains("races() FAILED", "Data race on Samples$RareRace.count");
