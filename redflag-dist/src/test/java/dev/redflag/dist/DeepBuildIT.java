@@ -2,6 +2,7 @@ package dev.redflag.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,9 @@ class DeepBuildIT {
     String printed = log.split("Repeat: mvn ", -1)[2].lines().findFirst().orElseThrow();
     assertThat(Maven.run(lockers, printed.replace("'", "").split(" ", -1)).failed())
         .contains("Tests run: 1, Failures: 1", "Shared through: com.acme.Prices.FORMAT");
+    assertThat(log).contains("redflag/deep/index.html".replace('/', File.separatorChar));
+    assertThat(lockers.read("target/redflag/deep/index.html")).contains("Lockers.rent");
+    assertThat(lockers.read("target/redflag/deep/answer.txt")).contains("1. Harm shown", printed);
   }
 
   @Test
@@ -52,5 +56,28 @@ class DeepBuildIT {
         .containsOnlyOnce("Inside dependencies, ")
         .doesNotContain("  2. Proved");
     assertThat(shop.namedTests(Maven.REPORT)).contains("com.acme.app.CartTest#addsConcurrently");
+  }
+
+  @Test
+  void aMistypedExclusionRepeatsNothing() throws Exception {
+    Sample lockers = Maven.withPlugin("lockers");
+
+    assertThat(Maven.run(lockers, "redflag:deep", "-Dredflag.notRepeated=PricesTset").failed())
+        .contains("'PricesTset'", "Nothing was repeated", "could not check")
+        .doesNotContain("step 3 of 5", "step 4 of 5");
+  }
+
+  @Test
+  void anExclusionMayNameATestThatIsNotSelected() throws Exception {
+    Sample lockers = Maven.withPlugin("lockers");
+
+    assertThat(
+            Maven.run(
+                    lockers,
+                    "redflag:deep",
+                    "-Dtest=PricesTest",
+                    "-Dredflag.notRepeated=LockersTest")
+                .failed())
+        .contains("1. Proved race: com.acme.Prices.FORMAT");
   }
 }

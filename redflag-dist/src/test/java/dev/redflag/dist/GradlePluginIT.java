@@ -115,6 +115,10 @@ class GradlePluginIT {
             "2. Proved race: com.acme.Prices.FORMAT",
             "Repeat: gradle ");
     assertThat(sample.failedTests()).isEmpty();
+    assertThat(run(sample, "check").passed()).contains("Redflag: 0 findings in");
+    assertThat(sample.read("build/reports/redflag/deep/answer.txt")).contains("1. Harm shown");
+    assertThat(run(sample, "redflagDeep", "-Predflag.notRepeated=PricesTset").failed())
+        .contains("Nothing was repeated");
     run(sample, "redflagDeep", "redflagBaseline", deep[2]).passed();
     assertThat(run(sample, deep).passed()).contains("step 4 of 5, twins", "Redflag: 0 findings in");
   }

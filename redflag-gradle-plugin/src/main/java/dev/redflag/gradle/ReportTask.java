@@ -57,9 +57,12 @@ public abstract class ReportTask extends ResultsTask {
     Path root = settings.directories().get(settings.directories().size() - 1).toPath();
     Path page = result.writeReport(getOutputDirectory().get().getAsFile().toPath(), roots, root);
     if (deep != null) {
+      Path kept = result.writeReport(page.resolveSibling(DeepBuild.KEPT), roots, root);
       getLogger()
           .lifecycle(
-              "{}Redflag report: {}", result.answer(deep, "gradle redflagScan"), page.toUri());
+              "{}Redflag report: {}",
+              result.answer(deep, "gradle redflagScan", kept),
+              kept.toUri());
       return;
     } else if (result.isEmpty()) {
       getLogger().lifecycle("{}", result.withoutTests(page.toUri()));

@@ -219,6 +219,10 @@ final class Reactor {
 
   /** Writes the report of all modules into the top-level project, and returns its first page. */
   synchronized Path writeReport(BuildResult result) throws BuildException {
+    return writeReport(result, "");
+  }
+
+  private Path writeReport(BuildResult result, String subdirectory) throws BuildException {
     List<Path> roots = new ArrayList<>();
     for (MavenProject module : session.getProjects()) {
       module.getCompileSourceRoots().forEach(root -> roots.add(Path.of(root)));
@@ -229,7 +233,8 @@ final class Reactor {
     MavenProject top = Modules.top(session);
     List<Path> enclosing = Settings.directories(top);
     roots.add(top.getBasedir().toPath());
-    return result.writeReport(outputOf(top), roots, enclosing.get(enclosing.size() - 1));
+    return result.writeReport(
+        outputOf(top).resolve(subdirectory), roots, enclosing.get(enclosing.size() - 1));
   }
 
   private synchronized void writeInterim() {
@@ -296,10 +301,11 @@ final class Reactor {
   private void reportDeep(DeepBuild search, BuildOptions chosen) throws BuildException {
     search.run().stop();
     BuildResult result = result(chosen);
-    Path page = writeReport(result);
+    writeReport(result);
+    Path page = writeReport(result, DeepBuild.KEPT);
     boolean passes = result.passes() || writesBaseline();
     result
-        .answer(search, MavenCommands.scan(session))
+        .answer(search, MavenCommands.scan(session), page)
         .lines()
         .forEach(passes ? log::info : log::warn);
     log.info("Redflag report: " + page);

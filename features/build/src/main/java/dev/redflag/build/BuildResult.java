@@ -2,6 +2,7 @@ package dev.redflag.build;
 
 import dev.redflag.agent.options.ScheduleCopies;
 import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.run.Notice;
@@ -100,11 +101,20 @@ public final class BuildResult {
             options, options.suppressions().applyTo(deep.run().addTo(run)), jvms, empty);
   }
 
-  /** Returns the closing lines of a deep search, given the command of the scan. */
-  public String answer(DeepBuild deep, String scanCommand) {
-    return deep.run().answer(run, options.policy(), scanCommand)
-        + text.summary(Plural.of(jvms, "JVM"))
-        + "\n";
+  /**
+   * Returns the closing lines of a deep search, and saves them.
+   *
+   * @param kept the first page of the report's {@linkplain DeepBuild#KEPT copy}
+   */
+  public String answer(DeepBuild deep, String scanCommand, Path kept) throws BuildException {
+    String answer = deep.run().answer(run, options.policy(), scanCommand);
+    Path file = kept.resolveSibling("answer.txt");
+    try {
+      Files.writeString(file, Printable.wellFormed(answer.stripLeading()));
+    } catch (IOException e) {
+      throw new BuildException("Redflag cannot write '" + file + "'", e);
+    }
+    return answer + text.summary(Plural.of(jvms, "JVM")) + "\n";
   }
 
   /** Returns why the result fails the build, as a clause. */

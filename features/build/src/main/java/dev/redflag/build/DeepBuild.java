@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The deep search of one build, which collects the executions of tests as they end. */
 public final class DeepBuild {
+  /**
+   * The subdirectory of the report that holds a copy of it. Each later build replaces the report
+   * itself, even one that only repeats an entry.
+   */
+  public static final String KEPT = "deep";
+
   /** Scans the main classes of the build. */
   public interface Scanning {
     BuildScan scan() throws BuildException;
@@ -78,7 +84,7 @@ public final class DeepBuild {
     }
     result.check(false, false);
     if (bugs && !result.passes()) {
-      throw new BuildException("Redflag has found a bug: " + result.reason() + ".");
+      throw new BuildException("Redflag fails the build, because " + result.reason() + ".");
     }
     BuildScan scanned = scan;
     if (scanned != null) {
