@@ -13,7 +13,7 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "precise",
-      "The mode precise keeps checking every site, and omits only what --prune removes. The mode fast stops checking hot sites and re-arms them within the budget; it costs less and can miss races."),
+      "The mode precise keeps checking all code. The mode fast checks hot code only from time to time; it costs less and can miss races."),
   RETIRE_AFTER(
       "retire-after",
       Type.NUMBER,
