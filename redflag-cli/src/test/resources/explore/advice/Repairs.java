@@ -20,6 +20,7 @@ import org.mockito.Mockito;
  */
 public class Repairs {
   private static final Object LOCK = new Object();
+  private static final Phaser MEETING = Boolean.getBoolean("meet") ? new Phaser(2) : null;
 
   static final class Box {
     int value = 1;
@@ -39,6 +40,20 @@ public class Repairs {
     Thread worker = new Thread(task, "worker");
     worker.start();
     return worker;
+  }
+
+  /** Without the scheduler, lets each check precede the other thread's update. */
+  static void meet() {
+    if (MEETING != null) {
+      MEETING.arriveAndAwaitAdvance();
+    }
+  }
+
+  static Runnable afterMeeting(Runnable update) {
+    return () -> {
+      meet();
+      update.run();
+    };
   }
 
   static void twice(Runnable task) {
@@ -1128,6 +1143,7 @@ public class Repairs {
       twice(
           () -> {
             if (!seats.containsKey("a")) {
+              meet();
               seats.put("a", key());
               sold.incrementAndGet();
             }
@@ -1413,10 +1429,16 @@ public class Repairs {
       return key;
     }
 
+    /** A separate call in the branch would be more than a cache fill. */
+    String meetAndLoad(String key) {
+      meet();
+      return load(key);
+    }
+
     String get(String key) {
       String value = cache.get(key);
       if (value == null) {
-        value = load(key);
+        value = meetAndLoad(key);
         cache.put(key, value);
       }
       return value;
@@ -1444,10 +1466,11 @@ public class Repairs {
       both(
           () -> {
             if (names.containsKey("a")) {
+              meet();
               names.get("a").length();
             }
           },
-          () -> names.remove("a"));
+          afterMeeting(() -> names.remove("a")));
     }
 
     @Test
@@ -1472,6 +1495,7 @@ public class Repairs {
       twice(
           () -> {
             if (!names.contains("a")) {
+              meet();
               names.add("a");
             }
           });
@@ -1494,10 +1518,11 @@ public class Repairs {
       both(
           () -> {
             if (!jobs.isEmpty()) {
+              meet();
               jobs.remove().length();
             }
           },
-          () -> jobs.poll());
+          afterMeeting(() -> jobs.poll()));
     }
 
     @Test

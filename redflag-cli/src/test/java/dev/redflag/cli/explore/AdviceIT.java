@@ -80,7 +80,8 @@ class AdviceIT {
       throws IOException {
     String type = one.file() + '$' + one.name();
     String options = one.source().startsWith("--") ? "" : one.source().replaceFirst("^\\w+", "");
-    Outcome outcome = user.test("--explore --schedules 200 --seed 1" + options, type, libraries);
+    Outcome outcome =
+        user.test("--explore --schedules 200 --for 2m --seed 1" + options, type, libraries);
     Run run = user.run();
 
     assertThat(outcome.stdout())
@@ -95,7 +96,8 @@ class AdviceIT {
       assertThat(run.failures()).extracting(Failure::test).contains(type + "#silenced");
     }
     if (one.source().startsWith("--")) {
-      user.test(one.source(), type, libraries); // This analysis does not run under exploration.
+      // This analysis does not run under exploration.
+      user.test(one.source(), "-Dmeet=true " + type, libraries);
       run = user.run();
     }
     Stream<String> fixes = run.findings().stream().map(Advice::of);
