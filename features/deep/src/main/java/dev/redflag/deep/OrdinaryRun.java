@@ -92,7 +92,7 @@ final class OrdinaryRun {
             .toList();
   }
 
-  /** Returns true if a pattern that excludes tests has matched none in any of some runs. */
+  /** Returns true if a pattern that excludes tests is unmatched in every one of the runs. */
   static boolean hasMistypedExclusion(List<OrdinaryRun> all, Tool tool)
       throws IOException, OptionException {
     List<Run> runs = new ArrayList<>();
