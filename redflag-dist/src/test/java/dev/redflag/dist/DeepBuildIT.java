@@ -68,6 +68,23 @@ class DeepBuildIT {
   }
 
   @Test
+  void anExclusionForAModuleThatIsLeftOutNeedsItsCompiledTests() throws Exception {
+    Sample shop = Maven.withPlugin("shop");
+    String[] deep = {
+      "redflag:deep", "-pl", "core", "-Dredflag.notRepeated=CartTest", NO_EXPLORATION
+    };
+
+    assertThat(Maven.run(shop, deep).failed())
+        .contains("'CartTest'", "Nothing was repeated")
+        .doesNotContain("step 4 of 5");
+
+    Maven.run(shop, "test-compile").passed();
+    assertThat(Maven.run(shop, deep).passed())
+        .contains("step 4 of 5")
+        .doesNotContain("Nothing was repeated");
+  }
+
+  @Test
   void anExclusionMayNameATestThatIsNotSelected() throws Exception {
     Sample lockers = Maven.withPlugin("lockers");
 

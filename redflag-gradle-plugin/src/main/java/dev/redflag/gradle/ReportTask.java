@@ -61,7 +61,7 @@ public abstract class ReportTask extends ResultsTask {
       getLogger()
           .lifecycle(
               "{}Redflag report: {}",
-              result.answer(deep, "gradle redflagScan", kept),
+              result.saveAnswer(deep, "gradle redflagScan", kept),
               kept.toUri());
       return;
     } else if (result.isEmpty()) {

@@ -305,7 +305,7 @@ final class Reactor {
     Path page = writeReport(result, DeepBuild.KEPT);
     boolean passes = result.passes() || writesBaseline();
     result
-        .answer(search, MavenCommands.scan(session), page)
+        .saveAnswer(search, MavenCommands.scan(session), page)
         .lines()
         .forEach(passes ? log::info : log::warn);
     log.info("Redflag report: " + page);

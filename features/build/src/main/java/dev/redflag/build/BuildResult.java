@@ -102,11 +102,11 @@ public final class BuildResult {
   }
 
   /**
-   * Returns the closing lines of a deep search, and saves them.
+   * Saves the closing lines of a deep search beside its report, and returns them.
    *
    * @param kept the first page of the report's {@linkplain DeepBuild#KEPT copy}
    */
-  public String answer(DeepBuild deep, String scanCommand, Path kept) throws BuildException {
+  public String saveAnswer(DeepBuild deep, String scanCommand, Path kept) throws BuildException {
     String answer = deep.run().answer(run, options.policy(), scanCommand);
     Path file = kept.resolveSibling("answer.txt");
     try {

@@ -137,11 +137,11 @@ public final class DeepRun {
         .collect(Collectors.toSet());
   }
 
-  private void plan(Set<Integer> likely) throws IOException, OptionException {
+  private void plan(Set<Integer> likely) throws IOException {
     if (suites.stream().noneMatch(OrdinaryRun::hasTests)) {
       omissions.add("nothing was repeated, because no test of JUnit or TestNG ran.");
       return;
-    } else if (OrdinaryRun.hasMistypedExclusion(suites, tool)) {
+    } else if (OrdinaryRun.hasUnmatchedExclusion(suites, tool)) {
       String refusal =
           "nothing was repeated, because a pattern that matches no test may be meant for one that must run only once. Correct or remove it, or include the module of its test.";
       synchronized (this) {

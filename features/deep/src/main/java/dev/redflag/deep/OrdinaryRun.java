@@ -2,7 +2,6 @@ package dev.redflag.deep;
 
 import dev.redflag.agent.deep.TestLog;
 import dev.redflag.agent.deep.TestPlan;
-import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -93,17 +92,14 @@ final class OrdinaryRun {
   }
 
   /** Returns true if a pattern that excludes tests is unmatched in every one of the runs. */
-  static boolean hasMistypedExclusion(List<OrdinaryRun> all, Tool tool)
-      throws IOException, OptionException {
+  static boolean hasUnmatchedExclusion(List<OrdinaryRun> all, Tool tool) throws IOException {
     List<Run> runs = new ArrayList<>();
     for (OrdinaryRun each : all) {
       if (each.hasTests()) {
         runs.add(SessionFolder.at(each.suite.directory()).outcome().merged(tool));
       }
     }
-    BuildLayout layout = BuildLayout.read(all.get(0).suite.directory());
-    return Run.merge(runs, tool).notices().stream()
-        .anyMatch(notice -> UnmatchedTests.isMistyped(notice, layout));
+    return Run.merge(runs, tool).notices().stream().anyMatch(UnmatchedTests::namesPattern);
   }
 
   boolean has(String test) {

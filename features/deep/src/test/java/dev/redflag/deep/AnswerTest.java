@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.finding.AccessContext;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
+import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
@@ -101,6 +106,51 @@ class AnswerTest {
     assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
         .containsSubsequence(
             "1. Suspected: ", "only suspected, because a lock was held.", "Repeat:");
+  }
+
+  @Test
+  void aSuspectedDataRaceGivesItsReason() {
+    String doubt = "Native code may order the accesses.";
+    List<String> stack = List.of("Cart.add(Cart.java:3)");
+    FindingAccess access =
+        new FindingAccess(
+            true,
+            "main",
+            List.of(),
+            true,
+            stack,
+            true,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            AccessContext.UNKNOWN);
+    FindingContext context =
+        new FindingContext(FindingContext.Origin.PROJECT, null, null, List.of(), null, doubt);
+    Finding race =
+        new Finding(
+            "0123456789abcdef",
+            "Cart.total",
+            Finding.Kind.FIELD,
+            -1,
+            Finding.Confidence.SUSPECTED,
+            0,
+            null,
+            RaceClass.UNORDERED,
+            null,
+            1,
+            1,
+            null,
+            false,
+            access,
+            access,
+            context);
+    Run run = new Run(new Tool("0", "", ""), List.of(race), Coverage.NONE);
+
+    assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
+        .containsSubsequence("1. Suspected: Cart.total", doubt, "Repeat:");
   }
 
   @Test

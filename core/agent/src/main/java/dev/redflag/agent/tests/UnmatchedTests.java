@@ -95,15 +95,9 @@ public final class UnmatchedTests {
     return sentences;
   }
 
-  /**
-   * Returns true if a notice names a pattern that matches no test, and that cannot be meant for a
-   * module which the build has left out.
-   */
-  public static boolean isMistyped(Notice notice, BuildLayout layout) {
-    return notice.text().endsWith(ENDING)
-        && layout.outputs().stream()
-            .filter(output -> output.test() && output.module() != null)
-            .noneMatch(output -> isNotCompiledYet(output.path()));
+  /** Returns true if a notice names a pattern that matches no test. */
+  public static boolean namesPattern(Notice notice) {
+    return notice.text().endsWith(ENDING);
   }
 
   /** Surefire 2 shows only what goes through its own stream. */
