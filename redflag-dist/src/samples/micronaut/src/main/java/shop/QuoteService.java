@@ -14,7 +14,7 @@ public class QuoteService {
 
   public String quote(String item) {
     served++;
-    int price = prices.computeIfAbsent(item, String::length);
-    return item + " " + price + " " + day.format(new Date(0));
+    prices.putIfAbsent(item, item.length());
+    return item + " " + prices.get(item) + " " + day.format(new Date(0));
   }
 }
