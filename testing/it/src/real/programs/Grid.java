@@ -1,8 +1,13 @@
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.util.ConcurrentReferenceHashMap;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.querycache.NodeQueryCacheContext;
+import com.hazelcast.map.impl.querycache.publisher.PublisherContext;
 import com.hazelcast.topic.ITopic;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -47,9 +52,30 @@ public final class Grid {
       System.out.println("key " + i + ": " + counts.get("key " + i));
     }
     System.out.println("heard: " + heard.get());
+    raceOnQueryCacheContext(((HazelcastInstanceProxy) grid).getOriginal().node);
     Hazelcast.shutdownAll();
     raceOnReferenceMap();
     System.exit(0);
+  }
+
+  /**
+   * Triggers the race between a context's constructor and the task that it schedules. For the
+   * member's own context, the rest of the start-up usually adds a happens-before edge.
+   */
+  private static void raceOnQueryCacheContext(Node node) {
+    MapService maps = node.getNodeEngine().getService(MapService.SERVICE_NAME);
+    AtomicBoolean hasRead = new AtomicBoolean();
+    new NodeQueryCacheContext(maps.getMapServiceContext()) {
+      @Override
+      public PublisherContext getPublisherContext() {
+        PublisherContext context = super.getPublisherContext();
+        hasRead.setOpaque(true);
+        return context;
+      }
+    };
+    while (!hasRead.getOpaque()) {
+      Thread.yield();
+    }
   }
 
   /**
