@@ -47,7 +47,7 @@ class ManyThreadsIT {
     // Whether the run takes a minute depends on the machine.
     String hint =
         "Redflag: precise mode kept this JVM busy for over a minute. To run faster, use --mode"
-            + " fast, which can miss races, or check only your own packages with --includes.\n";
+            + " fast, which can miss races, or check only your own code with --only-project.\n";
     assertThat(run("1g", "atOnce", 100_000))
         .isIn(new Outcome(0, "200000\n", ""), new Outcome(0, "200000\n", hint));
   }

@@ -41,7 +41,7 @@ class ProfileIT {
 
   private static Outcome bench(String... words) throws IOException {
     return BenchmarkJvm.of(Jdk.all().get(0))
-        .option("-Dredflag.root=..")
+        .option("-Dredflag.root=../..")
         .run("dev.redflag.benchmarks.drive.Bench", words);
   }
 }

@@ -64,7 +64,7 @@ class WindowsIT {
   void pairsAreDrawnOfTheCode() throws IOException {
     Outcome outcome =
         BenchmarkJvm.of(Jdk.all().get(0))
-            .option("-Dredflag.root=..")
+            .option("-Dredflag.root=../..")
             .run(
                 "dev.redflag.benchmarks.drive.Bench",
                 "--windows",
