@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Watched sites, with a clock that stands still. A pause that a test does not expect never ends.
@@ -135,6 +137,21 @@ class NearMissTest {
     collider.write(new Target(), -1, 1, write);
     assertThat(collider.fired()).isEqualTo(2);
     assertThat(found).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aPauseStaysDueWhenItsClassIsLoadedAgainOrRetransformed(boolean fades) throws Exception {
+    collider.write(target, -1, 1, write);
+    pauseInVain(() -> collider.read(target, -1, read));
+    collider.watch(read, fades);
+    collider.watch(write, fades);
+
+    Target next = new Target();
+    Thread writer = pausedAt(() -> collider.write(next, -1, 1, write));
+    collider.read(next, -1, read);
+    writer.join();
+    assertThat(found).singleElement().matches(RaceRecord::proved);
   }
 
   @Test

@@ -103,12 +103,17 @@ public final class NearMisses {
     }
   }
 
-  /** Gives a site its first credit, also if it had retired. */
+  /**
+   * Gives a site its first credit, also if it had retired. A pause stays due, because a site that
+   * runs once per class loader can take it only in the next copy of its class.
+   */
   synchronized void watch(ArmedSite access, int number, boolean fades) {
     @Nullable WatchedSite[] all = number < sites.length ? sites : Arrays.copyOf(sites, 2 * number);
     WatchedSite site = new WatchedSite(access, number, fades);
+    WatchedSite previous = all[number];
+    site.due = previous != null && previous.due;
     if (!fades) {
-      lasting.remove(all[number]);
+      lasting.remove(previous);
       lasting.add(site);
     }
     all[number] = site;
