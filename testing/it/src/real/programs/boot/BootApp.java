@@ -4,7 +4,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -13,6 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.stereotype.Service;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -76,6 +79,24 @@ public class BootApp {
       sum += answer.statusCode();
     }
     System.out.println("statuses: " + sum + ", last: " + last);
+    raceOnReferenceMap();
     System.exit(SpringApplication.exit(context));
+  }
+
+  /**
+   * Triggers the intended race of Spring's reference map. The start-up reaches it only if two keys
+   * share a bucket. That depends on identity hashes, which change with the agent's options.
+   */
+  private static void raceOnReferenceMap() throws InterruptedException {
+    Map<String, Integer> map = new ConcurrentReferenceHashMap<>(16, 0.75f, 1);
+    map.put("present", 1);
+    AtomicBoolean hasRead = new AtomicBoolean();
+    Thread reader = new Thread(() -> hasRead.setOpaque(!map.containsKey("absent")));
+    reader.start();
+    while (!hasRead.getOpaque()) {
+      Thread.yield();
+    }
+    map.put("absent", 2);
+    reader.join();
   }
 }
