@@ -1,5 +1,6 @@
 package dev.redflag.agent.lifecycle;
 
+import dev.redflag.runtime.thread.OwnPackages;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class CompilerDirectives {
   private static final String DIRECTIVES =
       """
-      [{match: ["dev/redflag/shaded/*.*", "dev/redflag/instrument/*.*",
+      [{match: ["dev/redflag/shaded/*.*", WEAVERS
                 "dev/redflag/happensbefore/*.*", "dev/redflag/agent/transform/*.*",
                 "dev/redflag/analysis/*.*", "dev/redflag/runtime/race/Values.*",
                 "dev/redflag/runtime/race/Stacks.take"],
@@ -51,7 +52,11 @@ public final class CompilerDirectives {
    * @return why they were not given; null where they were
    */
   public static @Nullable String give(Instrumentation instrumentation) {
-    return give(instrumentation, DIRECTIVES);
+    StringBuilder weavers = new StringBuilder();
+    for (String prefix : OwnPackages.weavers()) {
+      weavers.append('"').append(prefix.replace('.', '/')).append("*.*\", ");
+    }
+    return give(instrumentation, DIRECTIVES.replace("WEAVERS", weavers));
   }
 
   /** Leaves all code to C1, unless the user steers the compilers. */

@@ -9,9 +9,19 @@ public final class OwnPackages {
   private static final Prefixes RUNTIME =
       Prefixes.of("java.redflag.", "dev.redflag.runtime.", "dev.redflag.detectors.");
 
-  private static final Prefixes OTHERS =
+  /** The agent and its features. */
+  private static final Prefixes AGENT =
       Prefixes.of(
           "dev.redflag.agent.",
+          "dev.redflag.deep.",
+          "dev.redflag.explore.",
+          "dev.redflag.production.",
+          "dev.redflag.repeat.",
+          "dev.redflag.rows.",
+          "dev.redflag.twins.");
+
+  private static final Prefixes OTHERS =
+      Prefixes.of(
           "dev.redflag.analysis.",
           "dev.redflag.cli.",
           "dev.redflag.happensbefore.",
@@ -28,8 +38,24 @@ public final class OwnPackages {
     return RUNTIME.match(className);
   }
 
+  /** Returns true if a class belongs to the agent or to a feature, but not to their runtime. */
+  public static boolean isAgent(String className) {
+    return AGENT.match(className) && !isRuntime(className);
+  }
+
+  /** Returns the packages that instrument classes, with their subpackages. */
+  public static String[] weavers() {
+    return new String[] {
+      "dev.redflag.instrument.",
+      "dev.redflag.explore.instrument.",
+      "dev.redflag.production.instrument.",
+      "dev.redflag.rows.instrument.",
+      "dev.redflag.twins.instrument."
+    };
+  }
+
   /** Returns true if a class belongs to the agent or the command. The API does not. */
   public static boolean contains(String className) {
-    return isRuntime(className) || OTHERS.match(className);
+    return isRuntime(className) || AGENT.match(className) || OTHERS.match(className);
   }
 }

@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.runtime.mode.explore.schedule.Ending;
 import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -96,7 +97,7 @@ public record Diagnosis(
       String line = e.getLineNumber() < 0 ? "" : ":" + e.getLineNumber();
       String file = e.getFileName() == null ? "Unknown Source" : e.getFileName();
       String frame = e.getClassName() + '.' + e.getMethodName() + '(' + file + line + ')';
-      if (frame.startsWith("dev.redflag.agent.")) {
+      if (OwnPackages.isAgent(frame)) {
         break;
       } else if (!Frames.isTool(frame)
           && !frame.startsWith("dev.redflag.runtime.")

@@ -12,6 +12,7 @@ import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import dev.redflag.runtime.mode.explore.schedule.Turns;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class ReplayedTests extends ControlledTests {
     if (error != null) {
       error.setStackTrace(
           Stream.of(error.getStackTrace())
-              .takeWhile(frame -> !frame.getClassName().startsWith("dev.redflag.agent."))
+              .takeWhile(frame -> !OwnPackages.isAgent(frame.getClassName()))
               .toArray(StackTraceElement[]::new));
     }
     return error;
