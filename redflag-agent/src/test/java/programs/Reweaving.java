@@ -1,8 +1,8 @@
 package programs;
 
-import dev.redflag.agent.mode.reweave.Reweaver;
-import dev.redflag.agent.mode.reweave.SiteSelector;
-import dev.redflag.instrument.mode.sampling.AccessSite;
+import dev.redflag.production.instrument.sampling.AccessSite;
+import dev.redflag.production.reweave.Reweaver;
+import dev.redflag.production.reweave.SiteSelector;
 import dev.redflag.runtime.mode.sampling.SiteProbe;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,5 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.deep.MethodMarks;
-import dev.redflag.agent.deep.TestPlan;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
@@ -14,6 +12,8 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.deep.agent.MethodMarks;
+import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.Version;
 import dev.redflag.text.Plural;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.deep.TestLog;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.deep.agent.TestLog;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,5 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.deep.TestLog;
-import dev.redflag.agent.deep.TestPlan;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -10,6 +8,8 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.UnmatchedTests;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.agent.TestLog;
+import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.text.TestPattern;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.deep.TestLog;
-import dev.redflag.agent.deep.TestPlan;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
@@ -13,6 +11,8 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.agent.TestLog;
+import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.text.FirstNames;
 import java.io.IOException;

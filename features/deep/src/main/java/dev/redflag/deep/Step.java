@@ -1,7 +1,7 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.deep.MethodMarks;
 import dev.redflag.agent.options.Option;
+import dev.redflag.deep.agent.MethodMarks;
 import java.util.Locale;
 
 /** The steps that repeat tests, in their order. The ordinary run and the scan precede them. */

@@ -1,6 +1,5 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.agent.deep.TestLog;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
@@ -16,6 +15,7 @@ import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.deep.DeepOptions;
 import dev.redflag.deep.DeepRun;
 import dev.redflag.deep.TestSuite;
+import dev.redflag.deep.agent.TestLog;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.SessionFolder;

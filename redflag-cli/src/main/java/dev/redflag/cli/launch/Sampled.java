@@ -1,11 +1,11 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.agent.attach.Sampler;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.file.Directories;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.production.attach.Sampler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -28,10 +28,10 @@ class AdviceCoverageTest {
   /** These files also explain causes, so only their {@link #ADVISING} members count. */
   private static final List<String> EXPLAINERS =
       List.of(
-          "features/explore/src/main/java/dev/redflag/agent/mode/explore/story/HangText.java",
-          "features/explore/src/main/java/dev/redflag/agent/mode/explore/story/Lateness.java",
-          "features/explore/src/main/java/dev/redflag/agent/mode/explore/story/StaleText.java",
-          "features/repeat/src/main/java/dev/redflag/agent/mode/rows/jdbc/Races.java");
+          "features/explore/src/main/java/dev/redflag/explore/story/HangText.java",
+          "features/explore/src/main/java/dev/redflag/explore/story/Lateness.java",
+          "features/explore/src/main/java/dev/redflag/explore/story/StaleText.java",
+          "features/repeat/src/main/java/dev/redflag/rows/jdbc/Races.java");
 
   private static final Pattern ADVISING =
       Pattern.compile("String (fix|advice|change)\\w*\\(|\"Fix: \"");

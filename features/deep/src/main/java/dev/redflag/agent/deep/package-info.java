@@ -1,7 +1,0 @@
-/**
- * Logs what each test does for {@code redflag deep}, and keeps repeated tests within their plan.
- */
-@NullMarked
-package dev.redflag.agent.deep;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Lets the explorer take the tests of each framework, and launches them in a worker JVM. */
-@NullMarked
-package dev.redflag.agent.mode.explore.frameworks;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs a program many times in one JVM, each time from a fresh state. */
-@NullMarked
-package dev.redflag.agent.mode.explore.program;
-
-import org.jspecify.annotations.NullMarked;

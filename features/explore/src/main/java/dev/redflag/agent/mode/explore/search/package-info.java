@@ -1,5 +1,0 @@
-/** Runs many schedules of one subject in this JVM, and checks, shrinks and replays a failure. */
-@NullMarked
-package dev.redflag.agent.mode.explore.search;
-
-import org.jspecify.annotations.NullMarked;

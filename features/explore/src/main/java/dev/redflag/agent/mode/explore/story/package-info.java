@@ -1,5 +1,0 @@
-/** Explains a failed schedule in the terms of the project. */
-@NullMarked
-package dev.redflag.agent.mode.explore.story;
-
-import org.jspecify.annotations.NullMarked;

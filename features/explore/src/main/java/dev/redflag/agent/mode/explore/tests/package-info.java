@@ -1,5 +1,0 @@
-/** Decides which tests are explored, and runs them under the scheduler in a worker or a replay. */
-@NullMarked
-package dev.redflag.agent.mode.explore.tests;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Starts worker JVMs, talks to them, and has a new one confirm each failure. */
-@NullMarked
-package dev.redflag.agent.mode.explore.worker;
-
-import org.jspecify.annotations.NullMarked;

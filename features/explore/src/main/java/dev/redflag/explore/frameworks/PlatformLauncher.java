@@ -1,0 +1,72 @@
+package dev.redflag.explore.frameworks;
+
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.explore.tests.TestLauncher;
+import java.lang.reflect.Array;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a class with Jupiter. */
+final class PlatformLauncher implements TestLauncher {
+  static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+  private static final String PLATFORM = "org.junit.platform.";
+
+  private @Nullable Object listener;
+
+  @Override
+  public @Nullable Throwable firstFailure() {
+    return Junit4Launcher.firstOf(
+        listener == null ? null : Reflective.call(listener, "getSummary"));
+  }
+
+  @Override
+  public void run(Class<?> type, Map<String, String> parameters)
+      throws ReflectiveOperationException {
+    Object selector =
+        Reflective.load(PLATFORM + "engine.discovery.DiscoverySelectors")
+            .getMethod("selectClass", Class.class)
+            .invoke(null, type);
+    Object engines =
+        Reflective.load(PLATFORM + "launcher.EngineFilter")
+            .getMethod("includeEngines", List.class)
+            .invoke(null, List.of("junit-jupiter"));
+    Object builder =
+        Reflective.load(PLATFORM + "launcher.core.LauncherDiscoveryRequestBuilder")
+            .getMethod("request")
+            .invoke(null);
+    Reflective.call(builder, "selectors", List.of(selector));
+    Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", engines));
+    Reflective.call(builder, "configurationParameters", parameters);
+    Reflective.call(builder, "configurationParameter", PARALLEL, "false");
+    Object summary = Reflective.create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
+    listener = summary;
+    Object launcher = launcherWithoutListeners();
+    Class<?> request = Reflective.load(PLATFORM + "launcher.LauncherDiscoveryRequest");
+    Object listeners = arrayOf(PLATFORM + "launcher.TestExecutionListener", summary);
+    Reflective.load(PLATFORM + "launcher.Launcher")
+        .getMethod("execute", request, listeners.getClass())
+        .invoke(launcher, Reflective.get(builder, "build"), listeners);
+  }
+
+  /** Session listeners stay, because they set up what tests need. */
+  private static Object launcherWithoutListeners() throws ReflectiveOperationException {
+    Class<?> config = Reflective.load(PLATFORM + "launcher.core.LauncherConfig");
+    Object builder = config.getMethod("builder").invoke(null);
+    for (String kind : List.of("TestExecution", "LauncherDiscovery")) {
+      String option = "enable" + kind + "ListenerAutoRegistration";
+      if (Reflective.declared(builder.getClass(), option, 1) != null) {
+        Reflective.call(builder, option, false);
+      }
+    }
+    return Reflective.load(PLATFORM + "launcher.core.LauncherFactory")
+        .getMethod("create", config)
+        .invoke(null, Reflective.get(builder, "build"));
+  }
+
+  private static Object arrayOf(String type, Object element) throws ClassNotFoundException {
+    Object array = Array.newInstance(Reflective.load(type), 1);
+    Array.set(array, 0, element);
+    return array;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.redflag.explore.story;
+
+import dev.redflag.analysis.explore.Failure.Kind;
+import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.thread.OwnPackages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What went wrong in a failed schedule.
+ *
+ * @param id depends on the subject and the kind of failure, but not on lines or threads
+ * @param threadId the thread that threw or exited; empty for a hang
+ */
+public record Diagnosis(
+    String id, Kind kind, String threadId, String message, String location, List<String> details) {
+
+  private static final int MAX_FRAMES = 3;
+  private static final int MAX_CAUSES = 4;
+
+  private static final int MAX_MESSAGE = 300;
+
+  /** Describes a schedule that has failed. */
+  public static Diagnosis of(String subject, Outcome outcome) {
+    ThreadNames names = new ThreadNames(outcome.threads());
+    if (outcome.ending() instanceof Ending.Thrown thrown) {
+      return ofException(subject, thrown, names);
+    } else if (outcome.ending() instanceof Ending.Exited exit) {
+      return new Diagnosis(
+          FindingId.hash(subject, "exit", Integer.toString(exit.status())),
+          Kind.EXIT,
+          exit.threadId(),
+          names.quoted(exit.threadId()) + " exits with status " + exit.status(),
+          exit.point().location,
+          List.of());
+    }
+    return HangText.diagnose(subject, (Ending.Hang) outcome.ending(), names);
+  }
+
+  /** Returns true if another schedule has failed in the same way, at the same line. */
+  public boolean isLike(Diagnosis other) {
+    return id.equals(other.id) && (kind == Kind.HANG || location.equals(other.location));
+  }
+
+  private static Diagnosis ofException(String subject, Ending.Thrown thrown, ThreadNames names) {
+    List<String> details = new ArrayList<>();
+    String location = "";
+    Throwable error = thrown.error();
+    for (int depth = 0; error != null && depth < MAX_CAUSES; depth++, error = error.getCause()) {
+      if (depth > 0) {
+        details.add("Caused by: " + summary(error));
+      }
+      List<String> frames = framesOf(List.of(error.getStackTrace()));
+      shownOf(frames).forEach(frame -> details.add("    at " + frame));
+      for (String frame : frames) {
+        location = (location.isEmpty() && !Frames.isFramework(frame)) ? frame : location;
+      }
+    }
+    String method = Frames.method(location);
+    String place =
+        NormalizedNames.className(Frames.className(location))
+            + NormalizedNames.method(method.substring(method.lastIndexOf('.') + 1));
+    return new Diagnosis(
+        FindingId.hash(subject, thrown.error().getClass().getName(), place),
+        Kind.EXCEPTION,
+        thrown.threadId(),
+        names.quoted(thrown.threadId()) + " throws " + summary(thrown.error()),
+        location,
+        details);
+  }
+
+  /** Returns the frame that threw, and the innermost ones of the project. */
+  private static List<String> shownOf(List<String> frames) {
+    boolean anyOfProject = frames.stream().anyMatch(ProjectCode::containsFrame);
+    return IntStream.range(0, frames.size())
+        .filter(i -> i == 0 || !anyOfProject || ProjectCode.containsFrame(frames.get(i)))
+        .limit(anyOfProject ? MAX_FRAMES : 2 * MAX_FRAMES)
+        .mapToObj(frames::get)
+        .toList();
+  }
+
+  private static String summary(Throwable error) {
+    String text = error.toString().strip().replaceAll("\\s*\\R\\s*", " ");
+    return text.length() > MAX_MESSAGE ? text.substring(0, MAX_MESSAGE) + "..." : text;
+  }
+
+  /** Returns the frames down to the last one of the program, without those of test frameworks. */
+  static List<String> framesOf(List<StackTraceElement> stack) {
+    List<String> frames = new ArrayList<>();
+    int kept = 0;
+    for (StackTraceElement e : stack) {
+      String line = e.getLineNumber() < 0 ? "" : ":" + e.getLineNumber();
+      String file = e.getFileName() == null ? "Unknown Source" : e.getFileName();
+      String frame = e.getClassName() + '.' + e.getMethodName() + '(' + file + line + ')';
+      if (OwnPackages.isAgent(frame)) {
+        break;
+      } else if (!Frames.isTool(frame)
+          && !frame.startsWith("dev.redflag.runtime.")
+          && !frame.contains(".redflag$")
+          && !frame.startsWith("java.redflag.")
+          && !frame.startsWith("jdk.internal.")) {
+        frames.add(frame);
+        kept = Frames.isJdk(frame) ? kept : frames.size();
+      }
+    }
+    return kept == 0 ? frames : frames.subList(0, kept);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.redflag.explore.story;
+
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Failure.Need;
+import dev.redflag.report.text.FailureText;
+import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.explore.model.Step;
+import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
+import dev.redflag.runtime.mode.explore.strategy.WakeUp;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Turns a failed schedule into the failure that reports show. */
+public final class Failures {
+  private static final int MAX_THREADS = 3;
+
+  private Failures() {}
+
+  /** Describes a schedule. The failure has no schedule file yet. */
+  public static Failure describe(String subject, Outcome outcome, List<String> output) {
+    return describe(subject, outcome, output, Story.fewPreemptions(outcome.trace()));
+  }
+
+  /**
+   * Describes a schedule on which experiments were made.
+   *
+   * @param decisiveSteps the indices of the steps whose switches the failure depends on
+   */
+  public static Failure describe(
+      String subject, Outcome outcome, List<String> output, List<Integer> decisiveSteps) {
+    Diagnosis diagnosis = Diagnosis.of(subject, outcome);
+    Trace trace = outcome.trace();
+    ThreadNames names = new ThreadNames(outcome.threads());
+    Lateness late = isJoinDeadlock(outcome) ? null : Lateness.of(trace);
+    List<String> notes = new ArrayList<>(late == null ? List.of() : late.explain(trace, names));
+    trace.steps().stream()
+        .filter(step -> step.operation() == Operation.SPURIOUS)
+        .reduce((first, second) -> second)
+        .ifPresent(
+            woken ->
+                notes.add(
+                    "This needs a spurious wake-up of "
+                        + woken.call().subject
+                        + FailureText.at(woken.location())
+                        + ", which Java allows. Wait in a loop that checks the condition."));
+    notes.addAll(StaleText.notesOf(trace.staleReads()));
+    String method = ExploredTest.methodOf(subject);
+    return new Failure(
+        diagnosis.id(),
+        diagnosis.kind(),
+        subject.contains("#") ? subject : null,
+        diagnosis.message(),
+        diagnosis.location(),
+        diagnosis.details(),
+        null,
+        false,
+        Story.of(
+            outcome,
+            late == null
+                ? decisiveSteps
+                : Stream.concat(decisiveSteps.stream(), Stream.of(late.last().step())).toList()),
+        output,
+        null,
+        needsOf(trace).stream().map(Need::key).toList(),
+        notes,
+        false,
+        new Failure.Names(
+            subject.contains("#") ? null : subject,
+            null,
+            method.equals(subject) ? null : Diagnosis.of(method, outcome).id()),
+        late == null ? null : late.margin(names));
+  }
+
+  /** Returns a sentence that says where the last threads of an abandoned schedule were. */
+  public static String describeUnfinished(String subject, Outcome outcome) {
+    ThreadNames names = new ThreadNames(outcome.threads());
+    List<Step> steps = outcome.trace().steps();
+    Map<String, String> places = new LinkedHashMap<>();
+    for (int i = steps.size() - 1; i >= 0 && places.size() < MAX_THREADS; i--) {
+      Step step = steps.get(i);
+      places.computeIfAbsent(
+          step.thread(), id -> names.quoted(id) + FailureText.at(step.location()));
+    }
+    return "a schedule of "
+        + subject
+        + " did not end."
+        + (places.isEmpty()
+            ? ""
+            : " Its last steps were those of " + String.join(", ", places.values()) + ".");
+  }
+
+  /**
+   * Returns true for a deadlock through a join. It is the code's fault, however late a thread is.
+   */
+  public static boolean isJoinDeadlock(Outcome outcome) {
+    return outcome.ending() instanceof Ending.Hang hang
+        && HangText.joinsUnderLock(hang, new ThreadNames(outcome.threads()));
+  }
+
+  /** Returns true if a wait in test code has returned spuriously. */
+  public static boolean wakesTestCodeSpuriously(Trace trace) {
+    return trace.steps().stream()
+        .anyMatch(s -> s.operation() == Operation.SPURIOUS && s.call().test);
+  }
+
+  private static Set<Need> needsOf(Trace trace) {
+    Set<Need> needs = EnumSet.noneOf(Need.class);
+    for (EarlyWakeUp early : trace.earlyWakeUps()) {
+      if (early.kind() == WakeUp.Kind.SPURIOUS) {
+        needs.add(Need.SPURIOUS_WAKEUP);
+      } else if (early.stalled() != null && early.nanos() > 0) {
+        needs.add(early.polls() ? Need.STALL : Need.EARLY_TIMEOUT);
+      }
+    }
+    if (!trace.staleReads().isEmpty()) {
+      needs.add(Need.STALE_READ);
+    }
+    return needs;
+  }
+}

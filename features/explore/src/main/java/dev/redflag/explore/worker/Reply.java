@@ -1,0 +1,25 @@
+package dev.redflag.explore.worker;
+
+import dev.redflag.analysis.explore.Failure;
+import dev.redflag.explore.search.SearchResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a worker's answer to a request. Each reply replaces the previous one.
+ *
+ * @param search the result so far. It also says why a test could not be reached.
+ * @param replayed the failure of a replay
+ * @param findings the number of findings in the worker's report file
+ */
+public record Reply(
+    int request, State state, SearchResult search, @Nullable Failure replayed, int findings) {
+  /** How far a request has got. */
+  public enum State {
+    RUNNING,
+    DONE,
+    /** The class has ended without the test, which may have come before the previous request. */
+    NOT_REACHED,
+    /** The set-up of the test's class has failed, or did not end. */
+    SET_UP_FAILED
+  }
+}

@@ -1,0 +1,20 @@
+package dev.redflag.explore.worker;
+
+import dev.redflag.agent.tests.TestId;
+import dev.redflag.analysis.explore.TestPath;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A test that a worker JVM must reach, and the context that it has in the test JVM.
+ *
+ * @param earlier the tests that must run once before it
+ * @param parameters the configuration of its framework
+ */
+public record Target(TestId test, List<TestPath> earlier, Map<String, String> parameters) {
+  /** Returns the earlier tests, followed by the test itself. */
+  public List<TestPath> paths() {
+    return Stream.concat(earlier.stream(), Stream.of(test.path())).toList();
+  }
+}

@@ -1,2 +1,0 @@
-/** Dynamic attach: serves {@code redflag attach} and {@code redflag dump} in a running JVM. */
-package dev.redflag.agent.attach;

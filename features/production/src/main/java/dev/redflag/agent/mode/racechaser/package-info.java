@@ -1,2 +1,0 @@
-/** RaceChaser in a JVM: which sites its pair names, their hooks, and when these are taken out. */
-package dev.redflag.agent.mode.racechaser;

@@ -1,0 +1,2 @@
+/** Dynamic attach: serves {@code redflag attach} and {@code redflag dump} in a running JVM. */
+package dev.redflag.production.attach;

@@ -1,5 +1,0 @@
-/** Decides whether a call can be rehearsed, and repeats it in another thread. */
-@NullMarked
-package dev.redflag.agent.mode.rows.call;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.redflag.agent.mode.rows.jdbc;
-
-import java.sql.SQLException;
-
-/** Work that uses a real connection, and always has a result. */
-interface SqlSupplier<T> {
-  T get() throws SQLException;
-}

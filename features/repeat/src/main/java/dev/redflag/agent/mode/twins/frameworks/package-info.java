@@ -1,5 +1,0 @@
-/** Runs the tests of each framework as twins. */
-@NullMarked
-package dev.redflag.agent.mode.twins.frameworks;
-
-import org.jspecify.annotations.NullMarked;

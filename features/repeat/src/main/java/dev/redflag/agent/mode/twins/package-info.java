@@ -1,5 +1,0 @@
-/** Runs each test in two threads at once, and reports the races on what the product shares. */
-@NullMarked
-package dev.redflag.agent.mode.twins;
-
-import org.jspecify.annotations.NullMarked;

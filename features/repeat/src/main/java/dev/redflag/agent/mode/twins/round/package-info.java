@@ -1,5 +1,0 @@
-/** Runs the two twins of one test, whatever its framework. */
-@NullMarked
-package dev.redflag.agent.mode.twins.round;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Instrumentation of tests and of JDBC classes, for rehearsals on a database. */
-@NullMarked
-package dev.redflag.instrument.mode.rows;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Instrumentation of the project, of mocks and of containers, for tests that run as twins. */
-@NullMarked
-package dev.redflag.instrument.mode.twins;
-
-import org.jspecify.annotations.NullMarked;

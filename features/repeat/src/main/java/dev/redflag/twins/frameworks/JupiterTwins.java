@@ -1,0 +1,157 @@
+package dev.redflag.twins.frameworks;
+
+import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
+import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.frameworks.platform.JupiterIds;
+import dev.redflag.agent.mode.frameworks.platform.JupiterTests;
+import dev.redflag.agent.mode.frameworks.platform.PlatformNode;
+import dev.redflag.agent.tests.Reflective;
+import dev.redflag.twins.TwinSelection;
+import dev.redflag.twins.TwinSelection.Mode;
+import dev.redflag.twins.round.Rounds;
+import dev.redflag.twins.round.SecondInstance;
+import dev.redflag.twins.round.Twin;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the tests of JUnit 5 and 6. The first twin has the context that the engine has prepared. */
+final class JupiterTwins implements TwinAdapter.Part {
+  private final TwinSelection selection;
+  private final Rounds rounds;
+  private final TestFeatures features;
+
+  /** The second twin's context, for the test that the current thread has prepared. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
+  private final ThreadLocal<@Nullable SecondInstance> secondContexts = new ThreadLocal<>();
+
+  JupiterTwins(TwinSelection selection, TestFeatures features) {
+    this.selection = selection;
+    this.rounds = selection.rounds();
+    this.features = features;
+  }
+
+  @Override
+  public @Nullable Object intercept(FrameworkAdapter.Event event, boolean observes, boolean acts)
+      throws Throwable {
+    switch (event.point()) {
+      case PLATFORM_FINISHED -> {
+        return acts ? excuse(event.argument(0), event.value()) : event.value();
+      }
+      case JUPITER_PREPARE -> {
+        if (observes) {
+          onPrepare(event.receiver(), event.value());
+        }
+      }
+      case JUPITER_EXECUTE -> {
+        boolean hasRun = acts && tryRun(event.receiver(), event.argument(0), event.arguments()[1]);
+        return hasRun ? event.argument(0) : event.value();
+      }
+      case JUPITER_INVOKE -> {
+        return event.returnIf(
+            !rounds.tryStartBody(() -> features.callOriginal(event, "invokeTestMethod")));
+      }
+      case JUPITER_TEAR_DOWN -> rounds.startTearDown();
+      default -> {}
+    }
+    return event.passed();
+  }
+
+  private void onPrepare(Object descriptor, Object parentContext) {
+    Class<?> type = (Class<?>) Reflective.get(descriptor, "getTestClass");
+    Method method = (Method) Reflective.get(descriptor, "getTestMethod");
+    SecondInstance second =
+        new SecondInstance(
+            type.getName() + '#' + method.getName(),
+            () -> Reflective.get(descriptor, "prepare", parentContext));
+    secondContexts.set(second);
+    selection.prepare(type, method, second, () -> needsExclusiveAccess(descriptor));
+  }
+
+  /** Runs a test as twins, and returns false if the engine must run it itself. */
+  private boolean tryRun(Object descriptor, Object context, @Nullable Object executor)
+      throws Throwable {
+    SecondInstance second = secondContexts.get();
+    secondContexts.remove();
+    if (!Reflective.get(descriptor, "isTest").equals(true)) {
+      return false;
+    }
+    Object declared = descriptor;
+    while (Reflective.declared(declared.getClass(), "getTestMethod", 0) == null) {
+      declared = Objects.requireNonNull(JupiterIds.parentOf(declared));
+    }
+    Class<?> type = (Class<?>) Reflective.get(declared, "getTestClass");
+    Method method = (Method) Reflective.get(declared, "getTestMethod");
+    String name = type.getName() + '#' + method.getName();
+    Mode mode =
+        selection.decide(
+            type,
+            method,
+            name,
+            needsExclusiveAccess(descriptor) ? "it has @Isolated or @ResourceLock" : null);
+    if (mode == Mode.ONCE) {
+      return false;
+    }
+    Twin.Script execute = () -> Reflective.call(descriptor, "execute", context, executor);
+    if (second == null) { // A dynamic test has no set-up of its own.
+      selection.run(name, mode, () -> rounds.runBody(execute), () -> rounds.runBody(execute));
+    } else {
+      selection.run(
+          name,
+          mode,
+          () -> runFirst(descriptor, context, executor),
+          () -> JupiterTests.runAndCleanUp(descriptor, second.take(), executor));
+    }
+    return true;
+  }
+
+  /** The engine must see only the failure that is chosen for both twins. */
+  private static void runFirst(Object descriptor, Object context, @Nullable Object executor) {
+    try {
+      JupiterTests.runPrepared(descriptor, context, executor);
+    } finally {
+      Reflective.set(Reflective.get(context, "getThrowableCollector"), "throwable", null);
+    }
+  }
+
+  private static boolean needsExclusiveAccess(Object descriptor) {
+    for (Object node = descriptor; node != null; node = JupiterIds.parentOf(node)) {
+      if (Reflective.declared(node.getClass(), "getExclusiveResources", 0) != null) {
+        for (Object resource : (Set<?>) Reflective.get(node, "getExclusiveResources")) {
+          if (Reflective.get(resource, "getLockMode").toString().equals("READ_WRITE")) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns the result that the JUnit Platform is to report for a node. */
+  private Object excuse(Object descriptor, Object result) throws ReflectiveOperationException {
+    String name = PlatformNode.nameOf(descriptor);
+    Object reported = result;
+    if (name != null
+        && Reflective.get(result, "getStatus").toString().equals("FAILED")
+        && Reflective.orNull(Reflective.call(result, "getThrowable")) instanceof Throwable failure
+        && selection.excuses(failure)) {
+      reported =
+          Reflective.get(
+              result,
+              "aborted",
+              selection.skip(result, "org.opentest4j.TestAbortedException", name, failure));
+    }
+    if (name != null && Reflective.get(descriptor, "isTest").equals(true)) {
+      String engine = PlatformNode.engineOf(descriptor);
+      selection.finish(
+          name,
+          switch (engine) {
+            case "junit-jupiter", "testng" -> "it did not start";
+            case "junit-vintage" -> "its runner is not supported";
+            default -> "the test engine " + engine + " is not supported";
+          });
+    }
+    return reported;
+  }
+}

@@ -1,0 +1,12 @@
+package dev.redflag.twins.roots;
+
+import java.util.List;
+
+/**
+ * Where the paths of one test start and end.
+ *
+ * @param instances the instances that are meant to be shared, and that the test has used
+ * @param fixtures the objects of the JDK that test code has created, and the others that it gives
+ *     to both twins
+ */
+public record Roots(List<Object> instances, List<Object> fixtures, List<Object> mocks) {}

@@ -1,0 +1,81 @@
+package dev.redflag.twins.round;
+
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The main code of {@link SwapSamples}. */
+final class SwapProduct {
+  interface Mailer {
+    void send();
+  }
+
+  interface Configurable {
+    void setMailer(Mailer mailer);
+  }
+
+  record Retrying(Mailer inner) implements Mailer {
+    @Override
+    public void send() {
+      inner.send();
+    }
+  }
+
+  record Admin(SwapProduct shop) {
+    void swap(Mailer mailer) {
+      shop.setMailer(mailer);
+    }
+  }
+
+  static final Mailer REAL = () -> {};
+  static final SwapProduct INSTANCE = new SwapProduct(REAL);
+  static final Map<String, Object> SERVICES = new HashMap<>();
+  static final ThreadLocal<Mailer> CURRENT = new ThreadLocal<>();
+  static Mailer standard = REAL;
+
+  Mailer mailer;
+
+  SwapProduct(Mailer mailer) {
+    this.mailer = mailer;
+  }
+
+  static SwapProduct getInstance() {
+    return INSTANCE;
+  }
+
+  static SwapProduct create() {
+    return new SwapProduct(REAL);
+  }
+
+  static synchronized Mailer exchange(Mailer next) {
+    Mailer previous = standard;
+    standard = next;
+    return previous;
+  }
+
+  static void provide(Object service) {
+    SERVICES.put("mailer", service);
+  }
+
+  static void inject(Object target, String name, Object value) throws ReflectiveOperationException {
+    Field field = target.getClass().getDeclaredField(name);
+    field.set(target, value);
+  }
+
+  static void retry(Runnable action) {
+    action.run();
+  }
+
+  void setMailer(Mailer next) {
+    mailer = next;
+  }
+
+  void order() {
+    SERVICES.put("last", mailer);
+    mailer.send();
+  }
+
+  void orderWith(Mailer other) {
+    other.send();
+  }
+}
