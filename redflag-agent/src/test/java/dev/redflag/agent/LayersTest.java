@@ -136,7 +136,14 @@ class LayersTest {
           .layer("report")
           .definedBy("dev.redflag.report..")
           .layer("agent")
-          .definedBy("dev.redflag.agent..")
+          .definedBy(
+              "dev.redflag.agent..",
+              "dev.redflag.deep..",
+              "dev.redflag.explore..",
+              "dev.redflag.production..",
+              "dev.redflag.repeat..",
+              "dev.redflag.rows..",
+              "dev.redflag.twins..")
           .whereLayer("agent")
           .mayNotBeAccessedByAnyLayer()
           .whereLayer("report")

@@ -51,7 +51,7 @@ class ArchitectureTest {
         packages.add(declaration.group(1));
       }
     }
-    assertThat(packages).contains("dev.redflag.agent.mode.rows", "dev.redflag.agent.attach");
+    assertThat(packages).contains("dev.redflag.rows", "dev.redflag.production.attach");
     for (Path file :
         mainFilesOf("core/agent", "core/instrument", "core/results", "redflag-agent")) {
       String text = Files.readString(file).replace('/', '.');
@@ -121,7 +121,7 @@ class ArchitectureTest {
   void onlyAdaptersAndTheirRouterKnowAFramework() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("dev.redflag.agent..frameworks..")
+        .resideOutsideOfPackage("dev.redflag..frameworks..")
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(
@@ -141,8 +141,8 @@ class ArchitectureTest {
         List.of(
             "core/agent/src/main/java/dev/redflag/agent/tests",
             "features/explore/src/main/java",
-            "features/repeat/src/main/java/dev/redflag/agent/mode/twins",
-            "features/repeat/src/main/java/dev/redflag/agent/repeat",
+            "features/repeat/src/main/java/dev/redflag/twins",
+            "features/repeat/src/main/java/dev/redflag/repeat",
             "core/runtime/src/main/java/dev/redflag/runtime/mode")) {
       try (Stream<Path> files = Files.walk(Path.of("..", root))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
