@@ -15,7 +15,7 @@ public final class RuntimeClasses {
   private static final Prefixes PACKAGES = Prefixes.of("java/redflag/", "dev/redflag/runtime/");
 
   /** Needed only by detectors that sample; it makes the JDK start a thread for virtual threads. */
-  public static final String SAMPLING = "dev/redflag/runtime/mode/sampling/";
+  public static final String PAUSE = "dev/redflag/runtime/mode/pause/";
 
   /** Needed only in fast mode. */
   public static final String FAST = "dev/redflag/runtime/mode/fast/";
@@ -30,7 +30,7 @@ public final class RuntimeClasses {
   public static final String TWINS = "dev/redflag/runtime/mode/twins/";
 
   private static final Prefixes OPTIONAL =
-      Prefixes.of(TWINS, SAMPLING, FAST, EXPLORE, EXPLORE_HOOKS);
+      Prefixes.of(TWINS, PAUSE, FAST, EXPLORE, EXPLORE_HOOKS);
 
   private RuntimeClasses() {}
 

@@ -1,7 +1,7 @@
 package dev.redflag.agent.options;
 
 import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.detectors.caper.CaperDetector;
+import dev.redflag.detectors.ProductionNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -17,7 +17,7 @@ public record CaperOptions(Path pairs, boolean escape) {
   /** Returns null for a run without a pairs file. */
   static CaperOptions of(String detector, Map<Option, String> texts) throws OptionException {
     String pairs = texts.get(Option.PAIRS);
-    boolean isCaper = detector.equals(CaperDetector.NAME);
+    boolean isCaper = detector.equals(ProductionNames.CAPER);
     boolean escape = !texts.containsKey(Option.ESCAPE) || Options.flag(Option.ESCAPE, texts);
     if (!isCaper && texts.containsKey(Option.ESCAPE)) {
       throw new OptionException("option 'escape' requires detector 'caper'");

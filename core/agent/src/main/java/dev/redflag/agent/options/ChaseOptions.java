@@ -1,10 +1,6 @@
 package dev.redflag.agent.options;
 
-import dev.redflag.detectors.caper.CaperDetector;
-import dev.redflag.detectors.datacollider.DataColliderDetector;
-import dev.redflag.detectors.litehb.LiteHbDetector;
-import dev.redflag.detectors.racechaser.ChaserSettings;
-import dev.redflag.detectors.racechaser.RaceChaserDetector;
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.runtime.site.SiteNameException;
 import dev.redflag.runtime.site.SitePair;
 import java.util.ArrayList;
@@ -25,6 +21,12 @@ public record ChaseOptions(
   private static final int MAX_PAIRS = 16;
   private static final int LONGEST_DELAY = 1_000;
 
+  /** r_max where none is given. */
+  private static final double MAX_SHARE = 0.05;
+
+  /** t_delay where none is given, in milliseconds. */
+  private static final int DELAY_MILLIS = 10;
+
   /** Returns the first pair. */
   public SitePair pair() {
     return pairs.get(0);
@@ -33,8 +35,8 @@ public record ChaseOptions(
   /** Those of a run that chases a pair; null for every other run. */
   static ChaseOptions of(String detector, Map<Option, String> texts) throws OptionException {
     String pair = texts.get(Option.PAIR);
-    if (!detector.equals(RaceChaserDetector.NAME)) {
-      if (pair != null && !LiteHbDetector.isSelection(detector)) {
+    if (!detector.equals(ProductionNames.RACE_CHASER)) {
+      if (pair != null && !ProductionNames.isLiteOrFullHb(detector)) {
         throw new OptionException(
             "option 'pair' requires detector 'racechaser', 'litehb' or 'fullhb', but the"
                 + " detector is '"
@@ -47,14 +49,14 @@ public record ChaseOptions(
     return new ChaseOptions(
         pairs(detector, texts),
         share(texts.get(Option.BUDGET)),
-        delay(texts.get(Option.DELAY), ChaserSettings.DELAY_MILLIS),
+        delay(texts.get(Option.DELAY), DELAY_MILLIS),
         seed(texts.get(Option.SEED)),
         CollideOptions.millis(texts.get(Option.FOR)));
   }
 
   /** The pair of a run that tracks order and checks that pair; null for every other run. */
   static SitePair ordered(String detector, Map<Option, String> texts) throws OptionException {
-    if (!LiteHbDetector.isSelection(detector)) {
+    if (!ProductionNames.isLiteOrFullHb(detector)) {
       return null;
     }
     List<SitePair> pairs = pairs(detector, texts);
@@ -102,8 +104,8 @@ public record ChaseOptions(
     for (Option option : List.of(Option.BUDGET, Option.DELAY, Option.SEED)) {
       boolean isBudget = option == Option.BUDGET;
       if (texts.containsKey(option)
-          && !detector.equals(DataColliderDetector.NAME)
-          && !detector.equals(CaperDetector.NAME) // All runs of a fleet share their options.
+          && !detector.equals(ProductionNames.DATA_COLLIDER)
+          && !detector.equals(ProductionNames.CAPER) // All runs of a fleet share their options.
           && !(option == Option.SEED && ExploreOptions.takesLimits(texts))
           && !(isBudget && FastOptions.isFast(texts.get(Option.MODE)))) {
         throw new OptionException(
@@ -123,7 +125,7 @@ public record ChaseOptions(
 
   static double share(String text) throws OptionException {
     if (text == null) {
-      return ChaserSettings.MAX_SHARE;
+      return MAX_SHARE;
     }
     String number = text.endsWith("%") ? text.substring(0, text.length() - 1) : text;
     try {

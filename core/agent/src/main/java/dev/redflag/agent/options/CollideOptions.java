@@ -1,8 +1,6 @@
 package dev.redflag.agent.options;
 
-import dev.redflag.detectors.datacollider.ColliderSettings;
-import dev.redflag.detectors.datacollider.DataColliderDetector;
-import dev.redflag.detectors.racechaser.RaceChaserDetector;
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SiteNameException;
 import java.util.ArrayList;
@@ -31,6 +29,9 @@ public record CollideOptions(
   /** Accesses a second where nothing is said. */
   private static final double RATE = 10;
 
+  /** The delay where none is given, in milliseconds (section 3.2.3). */
+  private static final int DELAY_MILLIS = 15;
+
   private static final double HIGHEST_RATE = 10_000;
 
   /**
@@ -42,13 +43,13 @@ public record CollideOptions(
 
   /** Those of a run that samples; null for every other run. */
   static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
-    if (!detector.equals(DataColliderDetector.NAME)) {
+    if (!detector.equals(ProductionNames.DATA_COLLIDER)) {
       refuse(
           List.of(Option.RATE, Option.CHOICE, Option.SITES),
           "detector 'datacollider'",
           detector,
           texts);
-      if (!detector.equals(RaceChaserDetector.NAME) && !ExploreOptions.takesLimits(texts)) {
+      if (!detector.equals(ProductionNames.RACE_CHASER) && !ExploreOptions.takesLimits(texts)) {
         String those = "detector 'racechaser' or 'datacollider'";
         refuse(List.of(Option.FOR), those, detector, texts);
       }
@@ -61,7 +62,7 @@ public record CollideOptions(
     return new CollideOptions(
         rate(texts.get(Option.RATE)),
         ChaseOptions.share(texts.get(Option.BUDGET)),
-        ChaseOptions.delay(texts.get(Option.DELAY), ColliderSettings.DELAY_MILLIS),
+        ChaseOptions.delay(texts.get(Option.DELAY), DELAY_MILLIS),
         ChaseOptions.seed(texts.get(Option.SEED)),
         isUniform(texts.getOrDefault(Option.CHOICE, "suspects")),
         sites(texts.get(Option.SITES)),

@@ -2,10 +2,7 @@ package dev.redflag.agent.options;
 
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.detectors.caper.CaperDetector;
-import dev.redflag.detectors.datacollider.DataColliderDetector;
-import dev.redflag.detectors.litehb.LiteHbDetector;
-import dev.redflag.detectors.racechaser.RaceChaserDetector;
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
 import dev.redflag.runtime.config.RuntimeConfig;
@@ -99,13 +96,13 @@ public record Options(
   /** The detectors that do not see all events; they have a weave of their own. */
   static final List<String> OF_SOME_EVENTS =
       List.of(
-          RaceChaserDetector.NAME,
-          DataColliderDetector.NAME,
-          CaperDetector.NAME,
-          LiteHbDetector.LITE,
-          LiteHbDetector.FULL,
-          LiteHbDetector.LITE + LiteHbDetector.TRACKING_ONLY,
-          LiteHbDetector.FULL + LiteHbDetector.TRACKING_ONLY);
+          ProductionNames.RACE_CHASER,
+          ProductionNames.DATA_COLLIDER,
+          ProductionNames.CAPER,
+          ProductionNames.LITE_HB,
+          ProductionNames.FULL_HB,
+          ProductionNames.LITE_HB + ProductionNames.TRACKING_ONLY,
+          ProductionNames.FULL_HB + ProductionNames.TRACKING_ONLY);
 
   /** Checks texts and makes options of them. */
   public static Options of(Map<Option, String> texts) throws OptionException {

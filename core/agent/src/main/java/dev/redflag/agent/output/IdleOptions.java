@@ -4,7 +4,7 @@ import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.detectors.caper.CaperDetector;
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.runtime.work.RunningTests;
 import java.util.List;
@@ -92,7 +92,7 @@ public record IdleOptions(
   }
 
   private void checkDetector() {
-    boolean isCaper = options.detector().equals(CaperDetector.NAME);
+    boolean isCaper = options.detector().equals(ProductionNames.CAPER);
     String ignored = "the detector " + options.detector() + " does not use it";
     if (options.pair() != null) {
       report("only the sites of the option pair are checked", Option.INCLUDES, Option.EXCLUDES);

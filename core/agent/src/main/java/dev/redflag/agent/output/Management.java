@@ -4,8 +4,8 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.text.RunText;
-import dev.redflag.runtime.mode.sampling.PauseEngine;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
+import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.detector.EventlessDetector;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public final class Management implements RedflagMBean {
 
   @Override
   public double getSpentPercent() {
-    return SiteProbe.installed() instanceof PauseEngine engine ? 100 * engine.spentShare() : 0;
+    return Detectors.installed() instanceof EventlessDetector d ? 100 * d.spentShare() : 0;
   }
 
   private Run run() {

@@ -4,7 +4,7 @@ import dev.redflag.agent.options.MisspeltOptions;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Notice.Kind;
-import dev.redflag.detectors.caper.CaperDetector;
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.ShadowRoom;
@@ -87,7 +87,7 @@ final class RunHealth {
   private static boolean checksClasses(Options options) {
     return options.chase() == null
         && options.collide() == null
-        && !options.detector().equals(CaperDetector.NAME)
+        && !options.detector().equals(ProductionNames.CAPER)
         && options.pair() == null
         && !options.includes().equals("none");
   }

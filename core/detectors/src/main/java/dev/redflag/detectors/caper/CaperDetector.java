@@ -1,5 +1,6 @@
 package dev.redflag.detectors.caper;
 
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.EventlessDetector;
 import dev.redflag.runtime.mode.escape.Escape;
@@ -10,7 +11,7 @@ import dev.redflag.runtime.mode.escape.Escape;
  */
 public final class CaperDetector extends EventlessDetector {
   /** The name by which an option selects it. */
-  public static final String NAME = "caper";
+  public static final String NAME = ProductionNames.CAPER;
 
   @Override
   public String name() {

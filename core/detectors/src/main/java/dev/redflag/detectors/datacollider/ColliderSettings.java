@@ -12,9 +12,6 @@ package dev.redflag.detectors.datacollider;
  */
 public record ColliderSettings(
     double maxShare, long delayNanos, long shortNanos, long leastNanos, long seed) {
-  /** The delay where none is given, in milliseconds (section 3.2.3). */
-  public static final int DELAY_MILLIS = 15;
-
   /** The shortest delay that helps: threads are woken late by tenths of it. */
   private static final long LEAST_DELAY_NANOS = 1_000_000;
 

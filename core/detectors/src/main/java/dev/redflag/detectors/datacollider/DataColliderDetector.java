@@ -1,5 +1,6 @@
 package dev.redflag.detectors.datacollider;
 
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.runtime.detector.EventlessDetector;
 import dev.redflag.runtime.mode.sampling.HeldLocks;
 import dev.redflag.runtime.mode.sampling.SystemClock;
@@ -10,7 +11,7 @@ import dev.redflag.runtime.mode.sampling.SystemClock;
  */
 public final class DataColliderDetector extends EventlessDetector {
   /** The name by which an option selects it. */
-  public static final String NAME = "datacollider";
+  public static final String NAME = ProductionNames.DATA_COLLIDER;
 
   private final Collider collider;
 
@@ -27,6 +28,11 @@ public final class DataColliderDetector extends EventlessDetector {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public double spentShare() {
+    return collider.spentShare();
   }
 
   @Override

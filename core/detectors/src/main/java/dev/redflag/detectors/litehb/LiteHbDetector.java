@@ -1,5 +1,6 @@
 package dev.redflag.detectors.litehb;
 
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.detectors.racechaser.PassCounter;
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.detector.Counters;
@@ -21,13 +22,13 @@ import dev.redflag.runtime.thread.ThreadState;
  */
 public final class LiteHbDetector extends HappensBeforeDetector implements FastPath {
   /** The name by which an option selects the one that tracks order where it must. */
-  public static final String LITE = "litehb";
+  public static final String LITE = ProductionNames.LITE_HB;
 
   /** The name by which an option selects the one that tracks it from the start. */
-  public static final String FULL = "fullhb";
+  public static final String FULL = ProductionNames.FULL_HB;
 
   /** What stands behind a name to have order tracked and nothing checked, to see what it costs. */
-  public static final String TRACKING_ONLY = ":tracking";
+  public static final String TRACKING_ONLY = ProductionNames.TRACKING_ONLY;
 
   private final PairRoles roles;
   private final boolean full;
@@ -58,10 +59,7 @@ public final class LiteHbDetector extends HappensBeforeDetector implements FastP
 
   /** Whether a text selects one of these detectors. */
   public static boolean isSelection(String text) {
-    return text.equals(LITE)
-        || text.equals(FULL)
-        || text.equals(LITE.concat(TRACKING_ONLY))
-        || text.equals(FULL.concat(TRACKING_ONLY));
+    return ProductionNames.isLiteOrFullHb(text);
   }
 
   @Override

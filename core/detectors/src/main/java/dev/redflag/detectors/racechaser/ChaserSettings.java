@@ -8,10 +8,4 @@ package dev.redflag.detectors.racechaser;
  * @param leastNanos t_min: how long the run is taken to last at least
  * @param seed from which all chance in the run is made
  */
-public record ChaserSettings(double maxShare, long delayNanos, long leastNanos, long seed) {
-  /** r_max where none is given. */
-  public static final double MAX_SHARE = 0.05;
-
-  /** t_delay where none is given, in milliseconds. */
-  public static final int DELAY_MILLIS = 10;
-}
+public record ChaserSettings(double maxShare, long delayNanos, long leastNanos, long seed) {}

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.racechaser;
 
+import dev.redflag.detectors.ProductionNames;
 import dev.redflag.runtime.detector.EventlessDetector;
 import dev.redflag.runtime.mode.sampling.HeldLocks;
 import dev.redflag.runtime.mode.sampling.SystemClock;
@@ -10,7 +11,7 @@ import dev.redflag.runtime.mode.sampling.SystemClock;
  */
 public final class RaceChaserDetector extends EventlessDetector {
   /** The name by which an option selects it. */
-  public static final String NAME = "racechaser";
+  public static final String NAME = ProductionNames.RACE_CHASER;
 
   private final Chaser chaser;
 
@@ -27,6 +28,11 @@ public final class RaceChaserDetector extends EventlessDetector {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public double spentShare() {
+    return chaser.spentShare();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.redflag.analysis.pairs;
 
-import dev.redflag.runtime.mode.escape.SiteWitness;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  * <p>First the number of sites and their names, as {@code DataOutput} writes them, then the number
  * of each site that was seen, four bytes each. What is not whole at its end is not there.
  */
-public final class SeenJournal implements SiteWitness, AutoCloseable {
+public final class SeenJournal implements AutoCloseable {
   private static final String INFIX = ".run-";
   private static final int MARK = 0x7265_6466;
 
@@ -86,7 +85,6 @@ public final class SeenJournal implements SiteWitness, AutoCloseable {
   }
 
   /** Notes a site; where that fails nothing more is noted. */
-  @Override
   public synchronized void met(int site) {
     if (!over) {
       try {

@@ -11,6 +11,11 @@ public abstract class EventlessDetector extends Detector {
   /** For subclasses. */
   protected EventlessDetector() {}
 
+  /** Returns the share of the run that was charged to the detector's budget, where 1 is all. */
+  public double spentShare() {
+    return 0;
+  }
+
   @Override
   public final ShadowLayout layout() {
     return ShadowLayout.NONE;

@@ -1,5 +1,2 @@
-/**
- * Code that serves single modes: {@code sampling} serves DataCollider and RaceChaser, and {@code
- * escape} serves Caper.
- */
+/** Code that serves single modes, and that other runs need not load. */
 package dev.redflag.runtime.mode;

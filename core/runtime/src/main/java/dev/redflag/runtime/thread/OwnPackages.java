@@ -7,7 +7,13 @@ import org.jspecify.annotations.NullMarked;
 public final class OwnPackages {
   /** The code that runs in hooks, on the boot class loader. */
   private static final Prefixes RUNTIME =
-      Prefixes.of("java.redflag.", "dev.redflag.runtime.", "dev.redflag.detectors.");
+      Prefixes.of(
+          "java.redflag.",
+          "dev.redflag.runtime.",
+          "dev.redflag.detectors.",
+          "dev.redflag.explore.runtime.",
+          "dev.redflag.predict.runtime.",
+          "dev.redflag.production.runtime.");
 
   /** The agent and its features. */
   private static final Prefixes AGENT =
@@ -15,6 +21,7 @@ public final class OwnPackages {
           "dev.redflag.agent.",
           "dev.redflag.deep.",
           "dev.redflag.explore.",
+          "dev.redflag.predict.",
           "dev.redflag.production.",
           "dev.redflag.repeat.",
           "dev.redflag.rows.",
@@ -48,6 +55,7 @@ public final class OwnPackages {
     return new String[] {
       "dev.redflag.instrument.",
       "dev.redflag.explore.instrument.",
+      "dev.redflag.predict.instrument.",
       "dev.redflag.production.instrument.",
       "dev.redflag.rows.instrument.",
       "dev.redflag.twins.instrument."

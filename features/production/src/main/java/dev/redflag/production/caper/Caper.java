@@ -95,7 +95,7 @@ public final class Caper {
       }
 
       SeenJournal journal = journal(file, sites);
-      Escape.install(sites.size(), journal);
+      Escape.install(sites.size(), journal == null ? null : new JournalWitness(journal));
       if (counts) {
         Escape.count(counted.size() + 1);
       }

@@ -9,6 +9,7 @@ import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.caper.CaperDetector;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.mode.escape.Escape;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import org.jspecify.annotations.NullMarked;
@@ -21,7 +22,8 @@ public record CaperMode(Options options) implements AgentMode {
       throws IOException, OptionException {
     Caper caper = Caper.prepare(options.caper().pairs(), options.stats());
     Detectors.install(new CaperDetector());
-    RuntimeClasses.initialize(RuntimeClasses.packageOf(CaperDetector.class));
+    RuntimeClasses.initialize(
+        RuntimeClasses.packageOf(CaperDetector.class), RuntimeClasses.packageOf(Escape.class));
     return new Installed(
         suppressions,
         null,

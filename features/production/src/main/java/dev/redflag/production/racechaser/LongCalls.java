@@ -1,5 +1,6 @@
 package dev.redflag.production.racechaser;
 
+import dev.redflag.runtime.thread.OwnPackages;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -65,7 +66,7 @@ final class LongCalls {
             || top.startsWith("java.lang.Thread.sleep")
             || top.equals("jdk.internal.misc.Unsafe.park");
     for (int i = 0; waits && i < stack.length; i++) {
-      waits = !stack[i].getClassName().startsWith("dev.redflag.runtime.");
+      waits = !OwnPackages.isRuntime(stack[i].getClassName());
     }
     return waits;
   }

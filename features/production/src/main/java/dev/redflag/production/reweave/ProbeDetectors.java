@@ -20,6 +20,8 @@ public final class ProbeDetectors {
     Detectors.install(detector);
     SiteProbe.install(probe);
     RuntimeClasses.initialize(
-        RuntimeClasses.packageOf(detector.getClass()), RuntimeClasses.SAMPLING);
+        RuntimeClasses.packageOf(detector.getClass()),
+        RuntimeClasses.packageOf(SiteProbe.class),
+        RuntimeClasses.PAUSE);
   }
 }
