@@ -44,6 +44,7 @@
 
     <module>features/explore</module>
     <module>features/repeat</module>
+    <module>features/production-runtime</module>
     <module>features/production</module>
     <module>features/deep</module>
     <module>features/scan</module>
@@ -110,7 +111,7 @@
     <!-- The runtime's tests of threads must come last, because what they leave slows down each collection. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
-    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes</boot.classpath>
+    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/production-runtime/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>
   </properties>
 

@@ -113,6 +113,7 @@
                 <excludes>
                   <exclude>dev.redflag:redflag-runtime</exclude>
                   <exclude>dev.redflag:redflag-detectors</exclude>
+                  <exclude>dev.redflag:redflag-*-runtime</exclude>
                   <exclude>com.google.errorprone:*</exclude>
                 </excludes>
               </artifactSet>
@@ -185,6 +186,7 @@
                   <metainf dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,NOTICE"/>
                   <zipfileset src="${dev.redflag:redflag-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-detectors:jar}" excludes="META-INF/**"/>
+                  <zipfileset src="${dev.redflag:redflag-production-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-agent-core:jar}" includes="dev/redflag/agent/boot/**"/>
                   <zipfileset dir="${project.build.directory}/hidden" prefix="redflag-agent"/>
                 </jar>

@@ -29,6 +29,12 @@
       <artifactId>redflag-detectors</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-production-runtime</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <properties>
