@@ -3,7 +3,7 @@ package programs;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.reweave.Reweaver;
 import dev.redflag.production.reweave.SiteSelector;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
+import dev.redflag.production.runtime.sampling.SiteProbe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;

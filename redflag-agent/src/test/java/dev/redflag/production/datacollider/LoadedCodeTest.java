@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.production.datacollider.LoadedCode.Group;
-import dev.redflag.runtime.mode.sampling.Chance;
+import dev.redflag.production.runtime.sampling.Chance;
 import java.lang.instrument.Instrumentation;
 import java.lang.reflect.Proxy;
 import java.util.HashSet;

@@ -14,7 +14,7 @@ import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.detectors.litehb.LiteHbDetector;
+import dev.redflag.production.runtime.litehb.LiteHbDetector;
 import dev.redflag.report.Version;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.text.FindingText;

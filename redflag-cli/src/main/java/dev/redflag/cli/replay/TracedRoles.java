@@ -1,7 +1,7 @@
 package dev.redflag.cli.replay;
 
 import dev.redflag.cli.status.CommandException;
-import dev.redflag.detectors.litehb.PairRoles;
+import dev.redflag.production.runtime.litehb.PairRoles;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.trace.event.Event;

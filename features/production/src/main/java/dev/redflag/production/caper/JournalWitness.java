@@ -1,7 +1,7 @@
 package dev.redflag.production.caper;
 
 import dev.redflag.analysis.pairs.SeenJournal;
-import dev.redflag.runtime.mode.escape.SiteWitness;
+import dev.redflag.production.runtime.escape.SiteWitness;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes each site that meets a shared object to the run's journal. */

@@ -1,6 +1,6 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.runtime.mode.sampling.WaitBudget;
+import dev.redflag.production.runtime.sampling.WaitBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.NullMarked;

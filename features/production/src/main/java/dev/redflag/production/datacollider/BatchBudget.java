@@ -1,7 +1,7 @@
 package dev.redflag.production.datacollider;
 
 import dev.redflag.agent.lifecycle.JvmTime;
-import dev.redflag.detectors.datacollider.Collider;
+import dev.redflag.production.runtime.datacollider.Collider;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package dev.redflag.production.datacollider;
 
 import dev.redflag.production.datacollider.LoadedCode.Group;
-import dev.redflag.runtime.mode.sampling.Chance;
+import dev.redflag.production.runtime.sampling.Chance;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.instrument.cache.Checksums;
 import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.instrument.sampling.ColdClass;
-import dev.redflag.runtime.mode.sampling.RetiredSites;
+import dev.redflag.production.runtime.datacollider.Collider;
+import dev.redflag.production.runtime.sampling.RetiredSites;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;
 import java.util.HashMap;

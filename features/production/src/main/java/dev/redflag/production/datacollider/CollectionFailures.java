@@ -2,8 +2,8 @@ package dev.redflag.production.datacollider;
 
 import dev.redflag.instrument.classfile.MethodPatch;
 import dev.redflag.production.instrument.sampling.SiteWeaver;
+import dev.redflag.production.runtime.sampling.FailureTraces;
 import dev.redflag.runtime.jdk.objects.StateTable;
-import dev.redflag.runtime.mode.sampling.FailureTraces;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;

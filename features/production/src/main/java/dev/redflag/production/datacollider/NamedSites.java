@@ -1,8 +1,8 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.reweave.NamedAccesses;
+import dev.redflag.production.runtime.datacollider.Collider;
 import dev.redflag.runtime.site.SiteName;
 import java.util.ArrayList;
 import java.util.Collection;

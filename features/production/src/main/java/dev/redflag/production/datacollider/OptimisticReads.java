@@ -1,6 +1,6 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.runtime.mode.sampling.ConflictExcuse;
+import dev.redflag.production.runtime.sampling.ConflictExcuse;
 import dev.redflag.runtime.race.RaceRecord;
 import java.lang.instrument.Instrumentation;
 import java.util.Arrays;

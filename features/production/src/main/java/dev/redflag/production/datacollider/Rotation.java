@@ -1,6 +1,6 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.runtime.mode.sampling.Chance;
+import dev.redflag.production.runtime.sampling.Chance;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.detectors.datacollider.Collider;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.production.datacollider.LoadedCode.Group;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.reweave.SiteSelector;
-import dev.redflag.runtime.mode.sampling.RetiredSites;
+import dev.redflag.production.runtime.datacollider.Collider;
+import dev.redflag.production.runtime.sampling.RetiredSites;
 import dev.redflag.runtime.site.Sites;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.redflag.production.racechaser;
 
 import dev.redflag.agent.options.ChaseOptions;
-import dev.redflag.detectors.racechaser.Chaser;
-import dev.redflag.detectors.racechaser.ChaserSettings;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.production.reweave.Reweaver;
 import dev.redflag.production.reweave.SiteRun;
-import dev.redflag.runtime.mode.sampling.WaitBudget;
+import dev.redflag.production.runtime.racechaser.Chaser;
+import dev.redflag.production.runtime.racechaser.ChaserSettings;
+import dev.redflag.production.runtime.sampling.WaitBudget;
 import java.lang.instrument.Instrumentation;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.redflag.production.racechaser;
 
-import dev.redflag.detectors.litehb.NamedRoles;
-import dev.redflag.detectors.litehb.PairRoles;
+import dev.redflag.production.runtime.litehb.NamedRoles;
+import dev.redflag.production.runtime.litehb.PairRoles;
 import dev.redflag.runtime.site.SitePair;
 import org.jspecify.annotations.NullMarked;
 

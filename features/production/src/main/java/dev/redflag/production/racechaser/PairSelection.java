@@ -2,9 +2,9 @@ package dev.redflag.production.racechaser;
 
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.detectors.litehb.LiteHbDetector;
-import dev.redflag.detectors.litehb.NamedRoles;
 import dev.redflag.production.instrument.sampling.AccessSite;
+import dev.redflag.production.runtime.litehb.LiteHbDetector;
+import dev.redflag.production.runtime.litehb.NamedRoles;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.site.Binding;
 import dev.redflag.runtime.site.ClassRecord;

@@ -1,9 +1,9 @@
 package dev.redflag.production.racechaser;
 
-import dev.redflag.detectors.racechaser.Chaser;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.production.instrument.sampling.AccessSite;
-import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.production.runtime.racechaser.Chaser;
+import dev.redflag.production.runtime.sampling.ArmedSite;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SitePair;
 import dev.redflag.runtime.site.Sites;

@@ -1,6 +1,6 @@
 package dev.redflag.production.reweave;
 
-import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.production.runtime.sampling.HeldLocks;
 
 /** Finds who knows which locks threads hold. */
 public final class KnownLocks {

@@ -1,6 +1,6 @@
 package dev.redflag.production.reweave;
 
-import dev.redflag.runtime.mode.sampling.HeldLocks;
+import dev.redflag.production.runtime.sampling.HeldLocks;
 import java.lang.management.LockInfo;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;

@@ -1,9 +1,9 @@
 package dev.redflag.production.reweave;
 
 import dev.redflag.agent.lifecycle.RuntimeClasses;
+import dev.redflag.production.runtime.sampling.SiteProbe;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 

@@ -2,7 +2,7 @@ package dev.redflag.production.datacollider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.mode.sampling.Chance;
+import dev.redflag.production.runtime.sampling.Chance;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

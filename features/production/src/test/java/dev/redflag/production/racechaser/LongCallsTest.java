@@ -62,7 +62,7 @@ class LongCallsTest {
       assertThat(calls.noneSinceLastLook()).as(waits).isTrue();
     }
     String[] ours = {
-      "java.lang.Object.wait", "dev.redflag.runtime.mode.sampling.WaitingRoom.pause"
+      "java.lang.Object.wait", "dev.redflag.production.runtime.sampling.WaitingRoom.pause"
     };
     stacks.put(one, stack(ours[0], ours[1], "a.C.loop", "a.D.run"));
     assertThat(calls.noneSinceLastLook()).isTrue();

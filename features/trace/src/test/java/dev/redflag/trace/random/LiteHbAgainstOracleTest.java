@@ -2,8 +2,8 @@ package dev.redflag.trace.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.detectors.litehb.LiteHbDetector;
-import dev.redflag.detectors.litehb.PairRoles;
+import dev.redflag.production.runtime.litehb.LiteHbDetector;
+import dev.redflag.production.runtime.litehb.PairRoles;
 import dev.redflag.trace.event.Event;
 import dev.redflag.trace.event.Trace;
 import dev.redflag.trace.oracle.Oracle;

@@ -1,6 +1,6 @@
 package dev.redflag.production.instrument.escape;
 
-import dev.redflag.runtime.mode.escape.MarkCache;
+import dev.redflag.production.runtime.escape.MarkCache;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;

@@ -2,7 +2,7 @@ package dev.redflag.production.instrument.sampling;
 
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
-import dev.redflag.runtime.mode.sampling.ArmedSite;
+import dev.redflag.production.runtime.sampling.ArmedSite;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteName;
 import org.objectweb.asm.Opcodes;

@@ -8,7 +8,7 @@ import dev.redflag.production.instrument.escape.EscapeWeaver.Chosen;
 import dev.redflag.production.instrument.escape.EscapeWeaver.Kind;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.instrument.sampling.SiteWeaver;
-import dev.redflag.runtime.mode.escape.Escape;
+import dev.redflag.production.runtime.escape.Escape;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
 import java.io.InputStream;

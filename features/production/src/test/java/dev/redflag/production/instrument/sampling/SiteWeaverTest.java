@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.instrument.testing.WovenLoader;
-import dev.redflag.runtime.mode.sampling.SiteProbe;
+import dev.redflag.production.runtime.sampling.SiteProbe;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;

@@ -1,7 +1,7 @@
 package dev.redflag.runtime.mode.explore.hook;
 
 import dev.redflag.runtime.mode.explore.schedule.ScheduleAborted;
-import dev.redflag.runtime.mode.sampling.ThreadMethods;
+import dev.redflag.runtime.mode.pause.ThreadMethods;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 

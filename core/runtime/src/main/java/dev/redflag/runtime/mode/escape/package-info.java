@@ -1,2 +1,0 @@
-/** Which objects other threads can get at, by reachability. */
-package dev.redflag.runtime.mode.escape;

@@ -1,7 +1,0 @@
-package dev.redflag.runtime.mode.sampling;
-
-/** A clock that never goes back. */
-public interface Clock {
-  /** Nanoseconds since some time. */
-  long nanos();
-}

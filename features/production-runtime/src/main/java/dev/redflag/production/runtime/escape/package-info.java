@@ -1,0 +1,2 @@
+/** Which objects other threads can get at, by reachability. */
+package dev.redflag.production.runtime.escape;
