@@ -41,7 +41,7 @@ class LayersTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               and(
-                  "dev.redflag.runtime..",
+                  "dev.redflag..runtime..", // A feature's hook class calls its own runtime.
                   "java.redflag..",
                   "java.util.stream", // StackWalker hands out frames as a stream
                   "jdk.internal.misc..",
@@ -51,7 +51,7 @@ class LayersTest {
   static final ArchRule runtimeNeverLoadsWhatItObserves =
       noClasses()
           .that()
-          .resideInAnyPackage("dev.redflag.runtime..", "dev.redflag.detectors..")
+          .resideInAnyPackage("dev.redflag..runtime..", "dev.redflag.detectors..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("java.util.concurrent..");

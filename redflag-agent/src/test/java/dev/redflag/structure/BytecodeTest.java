@@ -2,17 +2,11 @@ package dev.redflag.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.CodeSizeEvaluator;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -31,23 +25,7 @@ class BytecodeTest {
   /** HotSpot inlines a hot method of that many bytes. */
   private static final int FREQUENT_INLINE_SIZE = 325;
 
-  private static final List<ClassNode> CLASSES = classes();
-
-  private static List<ClassNode> classes() {
-    List<ClassNode> all = new ArrayList<>();
-    for (String module : List.of("../runtime", ".")) {
-      try (Stream<Path> files = Files.walk(Path.of(module, "target", "classes"))) {
-        for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
-          ClassNode node = new ClassNode();
-          new ClassReader(Files.readAllBytes(file)).accept(node, 0);
-          all.add(node);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-    return all;
-  }
+  private static final List<ClassNode> CLASSES = BootClasses.read();
 
   private static int size(MethodNode method) {
     CodeSizeEvaluator size = new CodeSizeEvaluator(null);

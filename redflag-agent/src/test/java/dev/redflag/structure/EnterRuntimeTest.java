@@ -2,14 +2,9 @@ package dev.redflag.structure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -20,10 +15,8 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /** The runtime turns the hooks off only in the form that {@code enterRuntime} documents. */
 class EnterRuntimeTest {
-  private static final Path RUNTIME = Path.of("../runtime/target/classes/dev/redflag/runtime");
-
   @Test
-  void everyEntryIsUndoneByAFinallyBlockThatCallsNothing() throws IOException {
+  void everyEntryIsUndoneByAFinallyBlockThatCallsNothing() {
     List<String> violations = new ArrayList<>();
     int entries = 0;
     for (ClassNode c : classes()) {
@@ -61,15 +54,9 @@ class EnterRuntimeTest {
     return i.getOpcode() == Opcodes.PUTFIELD && ((FieldInsnNode) i).name.equals("inRuntime");
   }
 
-  private static List<ClassNode> classes() throws IOException {
-    List<ClassNode> all = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(RUNTIME)) {
-      for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
-        ClassNode node = new ClassNode();
-        new ClassReader(Files.readAllBytes(file)).accept(node, 0);
-        all.add(node);
-      }
-    }
-    return all;
+  private static List<ClassNode> classes() {
+    return BootClasses.read().stream()
+        .filter(c -> c.name.startsWith("dev/redflag/") && c.name.contains("/runtime/"))
+        .toList();
   }
 }

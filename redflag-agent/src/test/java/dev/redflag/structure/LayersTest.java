@@ -11,13 +11,14 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.util.Set;
 
 /**
  * What the runtime and the detectors may depend on: little of the JDK, and each other in layers.
  */
 @AnalyzeClasses(
-    packages = {"dev.redflag.runtime", "dev.redflag.detectors", "java.redflag"},
+    packages = {"dev.redflag", "java.redflag"},
     importOptions = ImportOption.DoNotIncludeTests.class)
 class LayersTest {
   /** The collections that the runtime uses; none of their methods is observed at a call of ours. */
@@ -50,9 +51,7 @@ class LayersTest {
         c -> {
           String p = c.getBaseComponentType().getPackageName();
           return p.isEmpty() // primitive
-              || p.startsWith("dev.redflag.runtime")
-              || p.startsWith("dev.redflag.detectors")
-              || p.equals("java.redflag")
+              || OwnPackages.isRuntime(p + ".")
               || p.equals("org.jspecify.annotations") // not needed at run time
               || p.equals("java.lang")
               || p.equals("java.lang.annotation")
@@ -72,7 +71,7 @@ class LayersTest {
   static final ArchRule littleOfTheJdk =
       classes()
           .that()
-          .resideInAnyPackage("dev.redflag.runtime..", "dev.redflag.detectors..", "java.redflag..")
+          .resideInAnyPackage("dev.redflag..runtime..", "dev.redflag.detectors..", "java.redflag..")
           .should()
           .onlyDependOnClassesThat(allowed());
 

@@ -37,6 +37,7 @@ class ReweaverIT {
                     .map(Path::of)
                     .toArray(Path[]::new))
             .option("-Xbootclasspath/a:" + Path.of("../core/runtime/target/classes"))
+            .option("-Xbootclasspath/a:" + Path.of("../features/production-runtime/target/classes"))
             .option("-Xshare:off", "-javaagent:" + agent())
             .run("programs.Reweaving");
     assertThat(outcome.stderr()).isEmpty();

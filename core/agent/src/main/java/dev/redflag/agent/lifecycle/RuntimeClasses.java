@@ -29,8 +29,7 @@ public final class RuntimeClasses {
   /** Needed only for twins. */
   public static final String TWINS = "dev/redflag/runtime/mode/twins/";
 
-  private static final Prefixes OPTIONAL =
-      Prefixes.of(TWINS, PAUSE, FAST, EXPLORE, EXPLORE_HOOKS);
+  private static final Prefixes OPTIONAL = Prefixes.of(TWINS, PAUSE, FAST, EXPLORE, EXPLORE_HOOKS);
 
   private RuntimeClasses() {}
 
