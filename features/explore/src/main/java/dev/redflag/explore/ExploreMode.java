@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Full instrumentation, with the hooks that put threads under the scheduler. */
 public record ExploreMode(Options options, Map<Option, String> texts) implements AgentMode {
+  private static final String RUNTIME = "dev/redflag/explore/runtime/";
+
   /** The JVM shows no transformer the classes that a transformation loads. */
   private static final int ROUNDS = 3;
 
@@ -76,7 +78,11 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       CompilerDirectives.excludeC2(instrumentation); // Each schedule loads its classes again.
     }
-    RuntimeClasses.initialize(RuntimeClasses.EXPLORE, RuntimeClasses.EXPLORE_HOOKS);
+    RuntimeClasses.initialize(RUNTIME, RuntimeClasses.REPLAY, RuntimeClasses.EXPLORE_HOOKS);
+    Steering steering = ScheduleAnalyses.steering();
+    if (steering != null) {
+      steering.waitBy(new ScheduledWaiting());
+    }
     ProjectCode.publish();
     Values.enable(options.values());
     return new Installed(

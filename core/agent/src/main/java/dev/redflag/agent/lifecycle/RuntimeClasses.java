@@ -21,7 +21,7 @@ public final class RuntimeClasses {
   public static final String FAST = "dev/redflag/runtime/mode/fast/";
 
   /** Needed only for exploration. */
-  public static final String EXPLORE = "dev/redflag/runtime/mode/explore/";
+  public static final String REPLAY = "dev/redflag/runtime/mode/replay/";
 
   /** The prefix of the hook classes that only exploration needs. */
   public static final String EXPLORE_HOOKS = "java/redflag/Explore";
@@ -29,7 +29,7 @@ public final class RuntimeClasses {
   /** Needed only for twins. */
   public static final String TWINS = "dev/redflag/runtime/mode/twins/";
 
-  private static final Prefixes OPTIONAL = Prefixes.of(TWINS, PAUSE, FAST, EXPLORE, EXPLORE_HOOKS);
+  private static final Prefixes OPTIONAL = Prefixes.of(TWINS, PAUSE, FAST, REPLAY, EXPLORE_HOOKS);
 
   private RuntimeClasses() {}
 

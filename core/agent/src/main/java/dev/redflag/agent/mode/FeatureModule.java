@@ -38,6 +38,11 @@ public interface FeatureModule {
     return null;
   }
 
+  /** Returns the analyses that a fully instrumented run is to add to its detector, if any. */
+  default @Nullable Analyses analyses(Options options) throws IOException {
+    return null;
+  }
+
   /** Adds this feature to a fully instrumented run, before any class is instrumented. */
   default void join(FullRun run) {}
 

@@ -35,6 +35,7 @@ final class Rendezvous {
   private final SteeringPlan plan;
   private final Path directory;
   private final long waitMillis;
+  private final Waiting holds;
   private final List<Thread> met = new ArrayList<>();
   private final List<Party> waiting = new ArrayList<>();
   private final int[] waits = new int[Integer.SIZE];
@@ -64,10 +65,11 @@ final class Rendezvous {
   }
 
   /** Creates a rendezvous whose longest wait takes {@code waitMillis}. */
-  Rendezvous(SteeringPlan plan, Path directory, long waitMillis) {
+  Rendezvous(SteeringPlan plan, Path directory, long waitMillis, Waiting holds) {
     this.plan = plan;
     this.waitMillis = waitMillis;
     this.directory = directory;
+    this.holds = holds;
     this.budgetMillis = (long) BUDGET_IN_WAITS * waitMillis;
   }
 
@@ -136,7 +138,7 @@ final class Rendezvous {
       party.met = true;
       met.add(party.thread);
     }
-    Holds.release(room);
+    holds.release(room);
     try {
       SteeringPlan.recordMeeting(directory);
     } catch (IOException e) {
@@ -148,7 +150,7 @@ final class Rendezvous {
   private long waitUntil(BooleanSupplier done, long millis) {
     long waited = 0;
     while (!done.getAsBoolean() && waited < millis) {
-      long nanos = Holds.await(room, millis - waited);
+      long nanos = holds.await(room, millis - waited);
       if (nanos < 0) {
         break;
       }
@@ -168,7 +170,7 @@ final class Rendezvous {
     if (leader == Thread.currentThread()) {
       synchronized (room) {
         leader = null;
-        Holds.release(room);
+        holds.release(room);
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.redflag.agent.schedule;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
+import dev.redflag.agent.mode.Analyses;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.ScheduleOptions;
 import dev.redflag.agent.output.RunNotices;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles the analyses that look beyond the observed schedule, and dispatches their hooks. */
 @NullMarked
-public final class ScheduleAnalyses implements CallListener {
+public final class ScheduleAnalyses implements Analyses, CallListener {
   private static final int ACCESSES_PER_VARIABLE = 12;
   private static final int MAX_SECTIONS = 1 << 18;
   private static final int HEAP_BYTES_PER_SECTION = 8_192;
@@ -81,14 +82,20 @@ public final class ScheduleAnalyses implements CallListener {
     return analyses;
   }
 
+  /** Returns the steering of the installed analyses, if there is one. */
+  public static @Nullable Steering steering() {
+    return CallListeners.installed() instanceof ScheduleAnalyses analyses
+        ? analyses.steering
+        : null;
+  }
+
   /** Returns the steering of the installed analyses, if it asks for the scheduler. */
   public static @Nullable Steering scheduledSteering() {
-    Steering steering =
-        CallListeners.installed() instanceof ScheduleAnalyses analyses ? analyses.steering : null;
+    Steering steering = steering();
     return (steering != null && steering.plan().scheduled()) ? steering : null;
   }
 
-  /** Returns the detector that the analyses need, or null if FastTrack will do. */
+  @Override
   public @Nullable Detector detector() {
     if (tracker == null) {
       return null;
@@ -98,24 +105,19 @@ public final class ScheduleAnalyses implements CallListener {
         : new LockOrderDetector(tracker);
   }
 
-  /** Returns the packages whose classes must be initialized before the first hook runs. */
+  @Override
   public List<String> runtimePackages() {
-    return Stream.concat(
-            Stream.of(
-                    Predictor.class,
-                    LockGraph.class,
-                    ScheduleTracker.class,
-                    FastTrackDetector.class)
-                .map(RuntimeClasses::packageOf),
-            Stream.ofNullable(steering == null ? null : RuntimeClasses.EXPLORE))
+    return Stream.of(
+            Predictor.class,
+            LockGraph.class,
+            ScheduleTracker.class,
+            CallListeners.class,
+            FastTrackDetector.class)
+        .map(RuntimeClasses::packageOf)
         .toList();
   }
 
-  /**
-   * Returns the feature that requests the hooks of the analyses.
-   *
-   * @param fields selects the fields that are checked
-   */
+  @Override
   public Feature feature(Scope scope, FieldFilter fields, Coverage coverage) {
     unobserved = options.predict() ? new UnobservedCode(scope, fields) : null;
     visibilities.get(Object.class); // loads the classes that a hook needs
@@ -145,7 +147,7 @@ public final class ScheduleAnalyses implements CallListener {
     };
   }
 
-  /** Starts the analyses. */
+  @Override
   public void start() {
     if (options.deadlocks()) {
       DeadlockWatchdog watchdog = new DeadlockWatchdog();

@@ -16,6 +16,7 @@ public final class Steering {
   private final Path directory;
   private volatile @Nullable Rendezvous rendezvous;
   private volatile boolean reached;
+  private volatile Waiting waiting = new Waiting();
 
   private Steering(SteeringPlan plan, Path directory) {
     this.plan = plan;
@@ -41,9 +42,17 @@ public final class Steering {
     return plan;
   }
 
+  /** Lets a scheduler hold the threads back. It must be called before the program starts. */
+  public void waitBy(Waiting scheduler) {
+    waiting = scheduler;
+    if (!plan.scheduled()) {
+      start(1);
+    }
+  }
+
   /** Holds threads back from now on, for a multiple of the plan's time. */
   public void start(int patience) {
-    rendezvous = new Rendezvous(plan, directory, (long) patience * plan.waitMillis());
+    rendezvous = new Rendezvous(plan, directory, (long) patience * plan.waitMillis(), waiting);
   }
 
   /** Stops holding threads back, and returns the threads that have met. */

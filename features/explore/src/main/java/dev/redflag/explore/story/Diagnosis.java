@@ -100,9 +100,8 @@ public record Diagnosis(
       if (OwnPackages.isAgent(frame)) {
         break;
       } else if (!Frames.isTool(frame)
-          && !frame.startsWith("dev.redflag.runtime.")
+          && !OwnPackages.isRuntime(frame)
           && !frame.contains(".redflag$")
-          && !frame.startsWith("java.redflag.")
           && !frame.startsWith("jdk.internal.")) {
         frames.add(frame);
         kept = Frames.isJdk(frame) ? kept : frames.size();

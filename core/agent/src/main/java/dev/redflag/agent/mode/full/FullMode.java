@@ -3,6 +3,7 @@ package dev.redflag.agent.mode.full;
 import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.AgentMode;
+import dev.redflag.agent.mode.Analyses;
 import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.FeatureModule;
 import dev.redflag.agent.mode.FeatureModules;
@@ -13,7 +14,6 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
 import dev.redflag.agent.output.Recording;
 import dev.redflag.agent.output.StandardError;
-import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
@@ -46,7 +46,7 @@ public record FullMode(Options options) implements AgentMode {
     RuleSet customRules = RuleFiles.addTo(RuleSet.empty(), options.rules());
     Aims aims = aims();
     CheckedAccesses checked = checkedAccesses();
-    ScheduleAnalyses analyses = options.schedule().any() ? ScheduleAnalyses.create(options) : null;
+    Analyses analyses = analyses();
     Detector forAnalyses = analyses == null ? null : analyses.detector();
     Detector chosen = forAnalyses != null ? forAnalyses : createDetector(checked);
     Recording recording = startRecording(chosen);
@@ -99,13 +99,23 @@ public record FullMode(Options options) implements AgentMode {
     return null;
   }
 
+  private @Nullable Analyses analyses() throws IOException {
+    for (FeatureModule feature : FeatureModules.all()) {
+      Analyses analyses = feature.analyses(options);
+      if (analyses != null) {
+        return analyses;
+      }
+    }
+    return null;
+  }
+
   private Detector createDetector(@Nullable CheckedAccesses checked) {
     Detector own = checked == null ? null : checked.createDetector();
     return own == null ? DetectorCatalog.create(options.detector(), options.stats()) : own;
   }
 
   private void initializeRuntime(
-      Detector chosen, Detector detector, @Nullable ScheduleAnalyses analyses) throws IOException {
+      Detector chosen, Detector detector, @Nullable Analyses analyses) throws IOException {
     List<String> packages = new ArrayList<>();
     packages.add(RuntimeClasses.packageOf(chosen.getClass()));
     packages.add(RuntimeClasses.packageOf(detector.getClass()));

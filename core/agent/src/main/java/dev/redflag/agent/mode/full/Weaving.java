@@ -4,6 +4,7 @@ import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.context.MainJar;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
+import dev.redflag.agent.mode.Analyses;
 import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.Contributions;
 import dev.redflag.agent.mode.FeatureModule;
@@ -18,7 +19,6 @@ import dev.redflag.agent.output.CoverageReport;
 import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
-import dev.redflag.agent.schedule.ScheduleAnalyses;
 import dev.redflag.agent.sharing.LoadedProjectClasses;
 import dev.redflag.agent.sharing.SharingReport;
 import dev.redflag.agent.tests.TestCounts;
@@ -78,7 +78,7 @@ record Weaving(
     RuleSet customRules,
     ShadowLayout layout,
     @Nullable CheckedAccesses checked,
-    @Nullable ScheduleAnalyses analyses) {
+    @Nullable Analyses analyses) {
 
   /** Instruments the loaded classes, and all classes that load from now on. */
   void start(

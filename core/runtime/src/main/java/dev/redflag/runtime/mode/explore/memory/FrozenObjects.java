@@ -1,6 +1,7 @@
 package dev.redflag.runtime.mode.explore.memory;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ final class FrozenObjects {
     }
     boolean ofJvm =
         object instanceof Class || object instanceof ClassLoader || object instanceof ThreadGroup;
-    if (!ofJvm && !object.getClass().getName().startsWith("dev.redflag.runtime.")) {
+    if (!ofJvm && !OwnPackages.isRuntime(object.getClass().getName())) {
       found.add(object);
       complete = found.size() < MAX_OBJECTS;
     }

@@ -1,0 +1,17 @@
+package dev.redflag.explore;
+
+import dev.redflag.agent.schedule.Waiting;
+import dev.redflag.runtime.mode.explore.hook.Holds;
+
+/** Holds steered threads back in virtual time while they run under the scheduler. */
+final class ScheduledWaiting extends Waiting {
+  @Override
+  public long await(Object monitor, long millis) {
+    return Holds.await(monitor, millis);
+  }
+
+  @Override
+  public void release(Object monitor) {
+    Holds.release(monitor);
+  }
+}
