@@ -42,6 +42,9 @@
     <module>core/results</module>
     <module>core/agent</module>
 
+    <module>features/predict-runtime</module>
+    <module>features/predict</module>
+    <module>features/explore-runtime</module>
     <module>features/explore</module>
     <module>features/repeat</module>
     <module>features/production-runtime</module>
@@ -111,7 +114,7 @@
     <!-- The runtime's tests of threads must come last, because what they leave slows down each collection. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
-    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/production-runtime/target/classes</boot.classpath>
+    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/production-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/explore-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/predict-runtime/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>
   </properties>
 

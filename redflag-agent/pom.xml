@@ -30,6 +30,11 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-predict</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-explore</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -187,6 +192,8 @@
                   <zipfileset src="${dev.redflag:redflag-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-detectors:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-production-runtime:jar}" excludes="META-INF/**"/>
+                  <zipfileset src="${dev.redflag:redflag-explore-runtime:jar}" excludes="META-INF/**"/>
+                  <zipfileset src="${dev.redflag:redflag-predict-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-agent-core:jar}" includes="dev/redflag/agent/boot/**"/>
                   <zipfileset dir="${project.build.directory}/hidden" prefix="redflag-agent"/>
                 </jar>

@@ -21,6 +21,16 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-explore-runtime</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-predict</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-testkit</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -31,6 +31,11 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-predict-runtime</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-production-runtime</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
