@@ -1,6 +1,6 @@
 package dev.redflag.explore;
 
-import dev.redflag.runtime.mode.explore.hook.IoHooks;
+import dev.redflag.explore.runtime.hook.IoHooks;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.lang.reflect.Method;

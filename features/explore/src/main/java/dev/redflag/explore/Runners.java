@@ -2,13 +2,13 @@ package dev.redflag.explore;
 
 import dev.redflag.explore.frameworks.ExploredFrameworks;
 import dev.redflag.explore.program.ProgramExplorer;
+import dev.redflag.explore.runtime.hook.Takeover;
 import dev.redflag.explore.tests.ControlledTests;
 import dev.redflag.explore.tests.InPlaceTests;
 import dev.redflag.explore.tests.ReplayedTests;
 import dev.redflag.explore.tests.WorkerTests;
 import dev.redflag.explore.worker.ControlledJvm;
 import dev.redflag.explore.worker.WorkerChannel;
-import dev.redflag.runtime.mode.explore.hook.Takeover;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

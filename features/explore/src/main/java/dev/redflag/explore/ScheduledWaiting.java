@@ -1,7 +1,7 @@
 package dev.redflag.explore;
 
-import dev.redflag.agent.schedule.Waiting;
-import dev.redflag.runtime.mode.explore.hook.Holds;
+import dev.redflag.explore.runtime.hook.Holds;
+import dev.redflag.predict.Waiting;
 
 /** Holds steered threads back in virtual time while they run under the scheduler. */
 final class ScheduledWaiting extends Waiting {

@@ -1,7 +1,5 @@
 package dev.redflag.cli.confirm;
 
-import dev.redflag.agent.schedule.SteeringPlan;
-import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
@@ -11,6 +9,8 @@ import dev.redflag.cli.launch.SteeredRun;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.instrument.config.SteeringPoint;
+import dev.redflag.predict.SteeringPlan;
+import dev.redflag.predict.SteeringResult;
 import dev.redflag.report.text.FindingText;
 import java.io.IOException;
 import java.io.PrintWriter;

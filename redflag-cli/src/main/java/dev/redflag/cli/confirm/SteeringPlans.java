@@ -1,6 +1,5 @@
 package dev.redflag.cli.confirm;
 
-import dev.redflag.agent.schedule.SteeringPlan;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Evidence.Step;
 import dev.redflag.analysis.finding.Finding;
@@ -8,6 +7,7 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.instrument.config.SteeringPoint;
 import dev.redflag.instrument.config.SteeringPoint.Action;
+import dev.redflag.predict.SteeringPlan;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
 import java.util.ArrayList;
 import java.util.List;

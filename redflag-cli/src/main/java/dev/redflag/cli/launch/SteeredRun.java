@@ -2,12 +2,12 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.Option;
-import dev.redflag.agent.schedule.SteeringPlan;
-import dev.redflag.agent.schedule.SteeringResult;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.predict.SteeringPlan;
+import dev.redflag.predict.SteeringResult;
 import dev.redflag.report.session.SessionFolder;
 import java.io.BufferedReader;
 import java.io.IOException;

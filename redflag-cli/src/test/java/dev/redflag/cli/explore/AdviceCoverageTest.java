@@ -22,7 +22,7 @@ class AdviceCoverageTest {
       List.of(
           "core/results/src/main/java/dev/redflag/analysis/finding/Advice.java",
           "core/agent/src/main/java/dev/redflag/agent/context/Causes.java",
-          "core/instrument/src/main/java/dev/redflag/instrument/schedule/ContainerMethods.java",
+          "features/predict/src/main/java/dev/redflag/predict/instrument/ContainerMethods.java",
           "features/scan/src/main/java/dev/redflag/scan/Repair.java");
 
   /** These files also explain causes, so only their {@link #ADVISING} members count. */

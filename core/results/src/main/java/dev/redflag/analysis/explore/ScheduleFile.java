@@ -1,8 +1,8 @@
 package dev.redflag.analysis.explore;
 
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.StaleChoice;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.replay.Operation;
+import dev.redflag.runtime.mode.replay.Rules;
+import dev.redflag.runtime.mode.replay.StaleChoice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

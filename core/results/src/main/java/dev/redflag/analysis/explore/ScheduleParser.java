@@ -1,9 +1,9 @@
 package dev.redflag.analysis.explore;
 
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.StaleChoice;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.replay.Operation;
+import dev.redflag.runtime.mode.replay.Rules;
+import dev.redflag.runtime.mode.replay.StaleChoice;
 import dev.redflag.text.Line;
 import dev.redflag.text.LineReader;
 import dev.redflag.text.SizeLimit;

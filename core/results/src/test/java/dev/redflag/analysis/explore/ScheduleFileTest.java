@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.redflag.analysis.explore.ScheduleFile.Entry;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.StaleChoice;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.replay.Operation;
+import dev.redflag.runtime.mode.replay.Rules;
+import dev.redflag.runtime.mode.replay.StaleChoice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

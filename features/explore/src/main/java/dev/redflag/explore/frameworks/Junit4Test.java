@@ -1,7 +1,7 @@
 package dev.redflag.explore.frameworks;
 
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
+import dev.redflag.explore.runtime.schedule.Schedules;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -6,7 +6,7 @@ import static dev.redflag.explore.instrument.ExploreHooks.STRING;
 import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.pipeline.MethodCode;
-import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.replay.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.BitSet;
 import org.objectweb.asm.Opcodes;

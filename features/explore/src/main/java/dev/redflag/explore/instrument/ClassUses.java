@@ -2,9 +2,9 @@ package dev.redflag.explore.instrument;
 
 import static dev.redflag.explore.instrument.ExploreHooks.STRING;
 
+import dev.redflag.explore.runtime.schedule.Initializers;
 import dev.redflag.instrument.pipeline.MethodCode;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.schedule.Initializers;
+import dev.redflag.runtime.mode.replay.Operation;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;

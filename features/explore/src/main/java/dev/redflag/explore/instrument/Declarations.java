@@ -1,9 +1,9 @@
 package dev.redflag.explore.instrument;
 
+import dev.redflag.explore.runtime.schedule.Initializers;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.classfile.ClassOutlines;
 import dev.redflag.instrument.classfile.ClassShape;
-import dev.redflag.runtime.mode.explore.schedule.Initializers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

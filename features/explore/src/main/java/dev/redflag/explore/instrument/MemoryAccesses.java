@@ -3,13 +3,13 @@ package dev.redflag.explore.instrument;
 import static dev.redflag.explore.instrument.ExploreHooks.OBJECT;
 import static dev.redflag.explore.instrument.ExploreHooks.STRING;
 
+import dev.redflag.explore.runtime.memory.Access;
 import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.flow.Operands;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
-import dev.redflag.runtime.mode.explore.memory.Access;
-import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.replay.Operation;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;

@@ -4,13 +4,13 @@ import static dev.redflag.explore.instrument.ExploreHooks.OBJECT;
 import static dev.redflag.explore.instrument.ExploreHooks.STRING;
 import static dev.redflag.explore.instrument.MemoryAccesses.hook;
 
+import dev.redflag.explore.runtime.memory.Access;
+import dev.redflag.explore.runtime.memory.PlainObjects;
 import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.config.UnsafeModes;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.runtime.handle.AccessModes;
-import dev.redflag.runtime.mode.explore.memory.Access;
-import dev.redflag.runtime.mode.explore.memory.PlainObjects;
-import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.replay.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static dev.redflag.explore.instrument.ExploreHooks.STRING;
 import dev.redflag.explore.instrument.ExploreWeaver.Role;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
-import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.replay.Operation;
 import dev.redflag.runtime.thread.Prefixes;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;

@@ -5,7 +5,7 @@ import static dev.redflag.explore.instrument.ExploreHooks.STRING;
 
 import dev.redflag.happensbefore.JdkFact;
 import dev.redflag.instrument.pipeline.MethodCode;
-import dev.redflag.runtime.mode.explore.model.Operation;
+import dev.redflag.runtime.mode.replay.Operation;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;

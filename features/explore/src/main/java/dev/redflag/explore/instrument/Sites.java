@@ -1,10 +1,10 @@
 package dev.redflag.explore.instrument;
 
 import dev.redflag.explore.instrument.ExploreWeaver.Role;
+import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.instrument.pipeline.MethodCode;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
+import dev.redflag.runtime.mode.replay.Operation;
 import java.util.BitSet;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;

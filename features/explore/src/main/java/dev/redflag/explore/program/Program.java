@@ -1,14 +1,14 @@
 package dev.redflag.explore.program;
 
+import dev.redflag.explore.runtime.hook.FailureHooks;
+import dev.redflag.explore.runtime.hook.IoHooks;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Schedules;
+import dev.redflag.explore.runtime.schedule.Settings;
+import dev.redflag.explore.runtime.strategy.Strategy;
 import dev.redflag.explore.search.CapturedOutput;
 import dev.redflag.explore.search.Subject;
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.mode.explore.hook.FailureHooks;
-import dev.redflag.runtime.mode.explore.hook.IoHooks;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
-import dev.redflag.runtime.mode.explore.schedule.Settings;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.reflect.Constructor;

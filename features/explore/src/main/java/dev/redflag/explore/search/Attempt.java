@@ -1,7 +1,7 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.runtime.mode.explore.strategy.Stalling.Moment;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.explore.runtime.strategy.Stalling.Moment;
+import dev.redflag.explore.runtime.strategy.Strategy;
 import org.jspecify.annotations.Nullable;
 
 /**

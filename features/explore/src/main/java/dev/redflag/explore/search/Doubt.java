@@ -1,6 +1,6 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.runtime.mode.explore.schedule.Ending;
+import dev.redflag.explore.runtime.schedule.Ending;
 import org.jspecify.annotations.Nullable;
 
 /** Why a schedule that did not end may be correct, so that its hang is only suspected. */

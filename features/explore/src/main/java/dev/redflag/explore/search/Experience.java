@@ -1,11 +1,11 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.runtime.mode.explore.hook.Peers;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Progress;
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
-import dev.redflag.runtime.mode.explore.schedule.Settings;
+import dev.redflag.explore.runtime.hook.Peers;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Progress;
+import dev.redflag.explore.runtime.schedule.Roster;
+import dev.redflag.explore.runtime.schedule.Settings;
+import dev.redflag.runtime.mode.replay.Rules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,15 +1,15 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.agent.schedule.Steering;
-import dev.redflag.agent.schedule.SteeringResult;
+import dev.redflag.explore.runtime.schedule.Ending;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Progress;
+import dev.redflag.explore.runtime.strategy.Guided;
+import dev.redflag.explore.runtime.strategy.PartialOrderSampling;
+import dev.redflag.explore.runtime.strategy.Strategy;
 import dev.redflag.explore.story.Diagnosis;
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Progress;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
-import dev.redflag.runtime.mode.explore.strategy.Guided;
-import dev.redflag.runtime.mode.explore.strategy.PartialOrderSampling;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.predict.Steering;
+import dev.redflag.predict.SteeringResult;
+import dev.redflag.runtime.mode.replay.Rules;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.runtime.mode.explore.model.Dice;
+import dev.redflag.explore.runtime.model.Dice;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

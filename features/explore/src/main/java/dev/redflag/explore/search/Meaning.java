@@ -1,7 +1,7 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Ending;
+import dev.redflag.explore.runtime.schedule.Outcome;
 
 /** What the outcome of a schedule means to its search. The first constant that applies decides. */
 enum Meaning {

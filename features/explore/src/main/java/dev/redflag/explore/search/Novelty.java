@@ -1,6 +1,6 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Outcome;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,14 +1,14 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.agent.options.ExploreOptions;
-import dev.redflag.runtime.mode.explore.model.Dice;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
-import dev.redflag.runtime.mode.explore.strategy.Guided;
-import dev.redflag.runtime.mode.explore.strategy.PriorityStrategy;
-import dev.redflag.runtime.mode.explore.strategy.Stalling;
-import dev.redflag.runtime.mode.explore.strategy.Stalling.Moment;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.explore.runtime.model.Dice;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.strategy.Guided;
+import dev.redflag.explore.runtime.strategy.PriorityStrategy;
+import dev.redflag.explore.runtime.strategy.Stalling;
+import dev.redflag.explore.runtime.strategy.Stalling.Moment;
+import dev.redflag.explore.runtime.strategy.Strategy;
+import dev.redflag.runtime.mode.replay.Rules.Granularity;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 

@@ -2,10 +2,10 @@ package dev.redflag.explore.search;
 
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Roster;
 import dev.redflag.explore.story.Failures;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.schedule.Rules.Granularity;
+import dev.redflag.runtime.mode.replay.Rules.Granularity;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.runtime.mode.explore.model.Dice;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
-import dev.redflag.runtime.mode.explore.strategy.Stalling.Moment;
+import dev.redflag.explore.runtime.model.Dice;
+import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.schedule.Trace;
+import dev.redflag.explore.runtime.strategy.Stalling.Moment;
+import dev.redflag.runtime.mode.replay.Operation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.TestPath;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Settings;
-import dev.redflag.runtime.mode.explore.strategy.Strategy;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Settings;
+import dev.redflag.explore.runtime.strategy.Strategy;
 import java.util.List;
 
 /** A program or a test that can run many times. */

@@ -2,12 +2,12 @@ package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.explore.runtime.hook.ConstantHashes;
+import dev.redflag.explore.runtime.schedule.Ending;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.strategy.Stalling.Moment;
 import dev.redflag.explore.story.Diagnosis;
 import dev.redflag.explore.story.Failures;
-import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.strategy.Stalling.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

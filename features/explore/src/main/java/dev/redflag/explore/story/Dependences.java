@@ -1,8 +1,8 @@
 package dev.redflag.explore.story;
 
+import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.explore.story.Episodes.Episode;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.runtime.mode.replay.Operation;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.redflag.explore.story;
 
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.explore.runtime.model.Point;
+import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.schedule.Trace;
+import dev.redflag.runtime.mode.replay.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

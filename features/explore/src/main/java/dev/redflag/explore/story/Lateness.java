@@ -1,13 +1,13 @@
 package dev.redflag.explore.story;
 
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.explore.runtime.model.Point;
+import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.model.Wait;
+import dev.redflag.explore.runtime.schedule.Roster;
+import dev.redflag.explore.runtime.schedule.Trace;
+import dev.redflag.explore.runtime.schedule.Trace.EarlyWakeUp;
 import dev.redflag.report.text.FailureText;
-import dev.redflag.runtime.mode.explore.model.Point;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.model.Wait;
-import dev.redflag.runtime.mode.explore.schedule.Roster;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
-import dev.redflag.runtime.mode.explore.schedule.Trace.EarlyWakeUp;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.redflag.analysis.explore.ReplayContext;
 import dev.redflag.analysis.explore.TestPath;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.explore.instrument.ExploreWeaver.Role;
-import dev.redflag.runtime.mode.explore.hook.ConstantHashes;
+import dev.redflag.explore.runtime.hook.ConstantHashes;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package dev.redflag.explore.story;
 
+import dev.redflag.explore.runtime.memory.Access;
+import dev.redflag.explore.runtime.schedule.StaleRead;
+import dev.redflag.explore.runtime.schedule.StaleRead.Message;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.handle.AccessModes;
-import dev.redflag.runtime.mode.explore.memory.Access;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.schedule.StaleRead;
-import dev.redflag.runtime.mode.explore.schedule.StaleRead.Message;
+import dev.redflag.runtime.mode.replay.Operation;
 import dev.redflag.text.Plural;
 import java.util.List;
 import java.util.stream.Collectors;

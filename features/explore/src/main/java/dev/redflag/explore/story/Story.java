@@ -1,16 +1,16 @@
 package dev.redflag.explore.story;
 
 import dev.redflag.analysis.finding.Result;
+import dev.redflag.explore.runtime.memory.Access;
+import dev.redflag.explore.runtime.model.Point;
+import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.schedule.Ending;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.StaleRead;
+import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.explore.story.Episodes.Episode;
 import dev.redflag.report.text.FailureText;
-import dev.redflag.runtime.mode.explore.memory.Access;
-import dev.redflag.runtime.mode.explore.model.Operation;
-import dev.redflag.runtime.mode.explore.model.Point;
-import dev.redflag.runtime.mode.explore.model.Step;
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.StaleRead;
-import dev.redflag.runtime.mode.explore.schedule.Trace;
+import dev.redflag.runtime.mode.replay.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -4,8 +4,8 @@ import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
+import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.worker.ControlledJvm;
-import dev.redflag.runtime.mode.explore.schedule.Schedules;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of a JVM whose classes have scheduling points, in place of their framework. */

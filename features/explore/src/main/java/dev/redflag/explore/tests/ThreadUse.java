@@ -1,7 +1,7 @@
 package dev.redflag.explore.tests;
 
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.mode.explore.schedule.Rules;
+import dev.redflag.runtime.mode.replay.Rules;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.schedule.Steering;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.explore.search.Explorer;
 import dev.redflag.explore.story.ProjectCode;
+import dev.redflag.predict.Steering;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.redflag.explore.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.runtime.mode.explore.schedule.Ending;
-import dev.redflag.runtime.mode.explore.schedule.Outcome;
-import dev.redflag.runtime.mode.explore.schedule.Settings;
-import dev.redflag.runtime.mode.explore.strategy.Guided;
+import dev.redflag.explore.runtime.schedule.Ending;
+import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Settings;
+import dev.redflag.explore.runtime.strategy.Guided;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

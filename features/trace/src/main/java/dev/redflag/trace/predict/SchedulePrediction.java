@@ -1,10 +1,10 @@
 package dev.redflag.trace.predict;
 
-import dev.redflag.detectors.deadlock.LockGraph;
-import dev.redflag.detectors.predict.Predictor;
-import dev.redflag.detectors.predict.SiteTable;
-import dev.redflag.detectors.schedule.PredictingDetector;
-import dev.redflag.detectors.schedule.ScheduleTracker;
+import dev.redflag.predict.runtime.deadlock.LockGraph;
+import dev.redflag.predict.runtime.detector.PredictingDetector;
+import dev.redflag.predict.runtime.detector.ScheduleTracker;
+import dev.redflag.predict.runtime.race.Predictor;
+import dev.redflag.predict.runtime.race.SiteTable;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.trace.event.Event;

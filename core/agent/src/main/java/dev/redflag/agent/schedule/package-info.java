@@ -1,2 +1,0 @@
-/** Prediction, deadlock detection, atomicity checks and schedule steering in a live run. */
-package dev.redflag.agent.schedule;

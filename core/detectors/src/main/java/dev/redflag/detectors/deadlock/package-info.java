@@ -1,2 +1,0 @@
-/** Lock-order cycles, with the filters of Goodlock and sync-preserving witnesses. */
-package dev.redflag.detectors.deadlock;

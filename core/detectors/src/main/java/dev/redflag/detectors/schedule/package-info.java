@@ -1,2 +1,0 @@
-/** The detectors that feed a run's events to prediction and to the lock-order graph. */
-package dev.redflag.detectors.schedule;

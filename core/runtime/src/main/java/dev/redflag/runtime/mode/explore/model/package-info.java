@@ -1,5 +1,0 @@
-/** The threads of the program as the scheduler sees them, and the points at which they stop. */
-@NullMarked
-package dev.redflag.runtime.mode.explore.model;
-
-import org.jspecify.annotations.NullMarked;

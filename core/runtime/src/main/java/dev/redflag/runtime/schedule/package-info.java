@@ -1,2 +1,0 @@
-/** The hooks of prediction, deadlock detection, atomicity checks and schedule steering. */
-package dev.redflag.runtime.schedule;
