@@ -1,6 +1,5 @@
 package dev.redflag.predict;
 
-import dev.redflag.explore.runtime.hook.Holds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

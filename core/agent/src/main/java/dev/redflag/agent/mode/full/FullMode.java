@@ -114,8 +114,8 @@ public record FullMode(Options options) implements AgentMode {
     return own == null ? DetectorCatalog.create(options.detector(), options.stats()) : own;
   }
 
-  private void initializeRuntime(
-      Detector chosen, Detector detector, @Nullable Analyses analyses) throws IOException {
+  private void initializeRuntime(Detector chosen, Detector detector, @Nullable Analyses analyses)
+      throws IOException {
     List<String> packages = new ArrayList<>();
     packages.add(RuntimeClasses.packageOf(chosen.getClass()));
     packages.add(RuntimeClasses.packageOf(detector.getClass()));
