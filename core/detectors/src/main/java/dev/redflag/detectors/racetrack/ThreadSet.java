@@ -24,14 +24,6 @@ public final class ThreadSet {
     return ids.length;
   }
 
-  public int id(int i) {
-    return ids[i];
-  }
-
-  public int clock(int i) {
-    return clocks[i];
-  }
-
   /** The clock of a thread's access; zero where it has none. */
   public int get(int id) {
     for (int i = 0; i < ids.length; i++) {

@@ -106,13 +106,4 @@ public final class AccessVector {
     }
     return 0;
   }
-
-  /** The number of entries. */
-  public int size() {
-    int n = 0;
-    while (n < words.length && words[n] != 0) {
-      n++;
-    }
-    return n;
-  }
 }

@@ -180,9 +180,4 @@ public final class Elements extends EmbeddingTable<Elements.Entry> {
       entry.others.remove(dead);
     }
   }
-
-  /** The number of elements known. */
-  public static int count() {
-    return TABLE.size();
-  }
 }
