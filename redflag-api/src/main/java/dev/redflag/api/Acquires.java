@@ -7,13 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What follows the return of a call of the method comes after what came before an earlier call of a
- * method that {@link Releases} the same object. A call that throws orders nothing.
+ * Declares that a method acquires an object. Actions before an earlier call of a method that {@linkplain Releases releases} the same object happen before the actions after this method returns. A call that throws creates no happens-before edge.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 public @interface Acquires {
-  /** The object: {@code this}, {@code result}, or {@code arg1} to {@code arg9} for an argument. */
+  /**
+   * Names the object that the method acquires.
+   *
+   * @return {@code this}, {@code result} for the returned object, or {@code arg1} to {@code arg9} for an argument
+   */
   String value() default "this";
 }

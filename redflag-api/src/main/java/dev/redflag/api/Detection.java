@@ -11,6 +11,8 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The narrowest setting applies: that of the object, else that of the thread, else the global
  * one. The methods use reflection, so keep them out of hot code.
+ *
+ * @since 0.2.0
  */
 @NullMarked
 public final class Detection {

@@ -1,33 +1,34 @@
 package dev.redflag.api;
 
 /**
- * Orders actions of threads for Redflag: what a thread did before {@link #happensBefore} comes
- * before what another does after {@link #happensAfter} of the same object, if that call comes
- * later.
+ * Declares happens-before edges that Redflag cannot observe. The actions of a thread before {@link #happensBefore} happen before the actions of another thread after a later call of {@link #happensAfter} with the same object.
  *
- * <p>Without the agent the methods do nothing. They order nothing for the JVM either: they state an
- * order that there is by other means, and one that is not there hides a race.
+ * <p>These methods do not synchronize threads, and do nothing without the agent. Use them only to describe synchronization that exists by other means, because a false declaration hides races.
+ *
+ * @since 0.1.0
  */
 public final class Redflag {
   private Redflag() {}
 
   /**
-   * What this thread did until now comes before what others do after {@link #happensAfter} of this
-   * object: a release.
+   * Declares a release. The earlier actions of the calling thread happen before the actions that follow a later call of {@link #happensAfter} with the same object.
    *
-   * @param object any object, known by its identity; null orders nothing
+   * @param object any object, compared by identity; {@code null} has no effect
    */
   public static void happensBefore(Object object) {}
 
   /**
-   * What others did before {@link #happensBefore} of this object comes before what this thread does
-   * from now on: an acquire.
+   * Declares an acquire. The actions that preceded an earlier call of {@link #happensBefore} with the same object happen before the later actions of the calling thread.
    *
-   * @param object any object, known by its identity; null orders nothing
+   * @param object any object, compared by identity; {@code null} has no effect
    */
   public static void happensAfter(Object object) {}
 
-  /** Whether Redflag watches this JVM. Looked up at each call: not for a fast path. */
+  /**
+   * Returns whether Redflag is checking this JVM. This method uses reflection on each call, so keep it out of hot code.
+   *
+   * @return {@code true} if the agent is active
+   */
   public static boolean isActive() {
     try {
       Class<?> hook = Class.forName("java.redflag.Hook", true, null);

@@ -7,13 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What comes before a call of the method comes before what follows the return of a later call of a
- * method that {@link Acquires} the same object. A call that throws orders nothing.
+ * Declares that a method releases an object. Actions before a call of this method happen before the actions after a later call of a method that {@linkplain Acquires acquires} the same object. A call that throws creates no happens-before edge.
+ *
+ * @since 0.1.0
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 public @interface Releases {
-  /** The object: {@code this}, or {@code arg1} to {@code arg9} for an argument. */
+  /**
+   * Names the object that the method releases.
+   *
+   * @return {@code this}, or {@code arg1} to {@code arg9} for an argument
+   */
   String value() default "this";
 }

@@ -1,5 +1,6 @@
 /**
- * By which code tells Redflag of an order between threads that it cannot see: of a device, of
- * native code, of another process. Without the agent all of it does nothing.
+ * Declares synchronization that Redflag cannot observe, such as a handover through native code, a device or another process, and marks intended races. Without the agent, this API has no effect.
+ *
+ * @since 0.1.0
  */
 package dev.redflag.api;
