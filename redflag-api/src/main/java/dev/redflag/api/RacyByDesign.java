@@ -7,12 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks races as intended. Redflag counts and lists them as suppressed. The annotation does not make a race safe.
+ * Marks races as intended. Redflag counts and lists them as suppressed. The annotation does not
+ * make a race safe.
  *
  * <ul>
  *   <li>On a field, it covers the races on that field.
- *   <li>On a method or constructor, it covers the races with an access in it, including its lambdas.
- *   <li>On a class, it covers the races on its fields, and the races on arrays and JDK objects if both accesses are in the class.
+ *   <li>On a method or constructor, it covers the races with an access in it, including its
+ *       lambdas.
+ *   <li>On a class, it covers the races on its fields, and the races on arrays and JDK objects if
+ *       both accesses are in the class.
  * </ul>
  *
  * @since 0.1.0

@@ -7,7 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares that a method releases an object. Actions before a call of this method happen before the actions after a later call of a method that {@linkplain Acquires acquires} the same object. A call that throws creates no happens-before edge.
+ * Declares that a method releases an object. Actions before a call of this method happen before the
+ * actions after a later call of a method that {@linkplain Acquires acquires} the same object. A
+ * call that throws creates no happens-before edge.
  *
  * @since 0.1.0
  */
