@@ -140,6 +140,7 @@ class LayersTest {
               "dev.redflag.agent..",
               "dev.redflag.deep..",
               "dev.redflag.explore..",
+              "dev.redflag.predict..",
               "dev.redflag.production..",
               "dev.redflag.repeat..",
               "dev.redflag.rows..",

@@ -109,7 +109,10 @@ class LayersTest {
           .layer("woven")
           .definedBy("java.redflag..")
           .layer("detectors")
-          .definedBy("dev.redflag.detectors..")
+          .definedBy(
+              "dev.redflag.detectors..",
+              "dev.redflag.predict.runtime.[deadlock|detector|race]",
+              "dev.redflag.production.runtime.[caper|datacollider|litehb|racechaser]")
           .whereLayer("clock")
           .mayNotAccessAnyLayer()
           .whereLayer("memory")

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +21,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The package structure of all modules that make up the agent and the command. */
 class ArchitectureTest {
   private static final Pattern PACKAGE = Pattern.compile("(?m)^package (.*);");
+  private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(redflag-[^<]*)<");
 
   private static final JavaClasses PRODUCT =
       new ClassFileImporter()
@@ -37,26 +41,100 @@ class ArchitectureTest {
     slices().matching("dev.redflag.(**)").should().beFreeOfCycles().check(PRODUCT);
   }
 
+  static Stream<String> coreModules() throws IOException {
+    return Stream.concat(modulesIn("core").stream(), Stream.of("redflag-agent"));
+  }
+
   /**
-   * The features register themselves, so neither the core nor the agent's entry point needs one.
+   * The features register themselves, so neither the core nor the agent's entry point names one in
+   * an import, a string or a resource. Only {@code OwnPackages} lists their prefixes.
    */
+  @ParameterizedTest
+  @MethodSource("coreModules")
+  void theCoreNamesNoFeature(String module) throws IOException {
+    Set<String> packages = packagesOf(modulesIn("features").toArray(String[]::new));
+    packages.remove("java.redflag"); // Instrumented code finds the hooks of all modules there.
+    assertThat(packages)
+        .contains("dev.redflag.rows", "dev.redflag.explore.runtime.hook", "dev.redflag.predict");
+    for (Path file : mainFilesOf(module)) {
+      if (!file.endsWith("OwnPackages.java")) {
+        String text = Files.readString(file).replace('/', '.');
+        assertThat(packages).as("%s", file).noneMatch(text::contains);
+      }
+    }
+  }
+
   @Test
-  void theCoreNamesNoFeature() throws IOException {
+  void noCoreModuleDependsOnAFeature() throws IOException {
+    Set<String> core = artifactsIn("core");
+    assertThat(core).contains("redflag-runtime", "redflag-text", "redflag-agent-core");
+    for (String module : modulesIn("core")) {
+      assertThat(artifactsNamedBy(module))
+          .as(module)
+          .allMatch(name -> core.contains(name) || name.equals("redflag-testkit"));
+    }
+  }
+
+  @Test
+  void aFeaturesPackagesAreNamedAfterIt() throws IOException {
+    for (String module : modulesIn("features")) {
+      String name =
+          module.equals("features/repeat")
+              ? "(repeat|twins|rows)"
+              : module.substring("features/".length()).replace('-', '.');
+      String hooks = module.endsWith("-runtime") ? "|java.redflag" : "";
+      assertThat(packagesOf(module))
+          .as(module)
+          .isNotEmpty()
+          .allMatch(p -> p.matches("dev.redflag." + name + "(\\..*)?" + hooks));
+    }
+  }
+
+  /** A feature that {@code OwnPackages} missed would be instrumented, and shown in findings. */
+  @Test
+  void theAgentKnowsThePackagesOfItsFeatures() throws IOException {
+    for (String module : modulesIn("features")) {
+      if (module.endsWith("-runtime")) {
+        assertThat(packagesOf(module)).allMatch(p -> OwnPackages.isRuntime(p + ".X"));
+      } else if (Files.exists(Path.of("..", module, "src/main/resources/dev/redflag/agent"))) {
+        assertThat(packagesOf(module)).allMatch(p -> OwnPackages.isAgent(p + ".X"));
+      }
+    }
+  }
+
+  private static List<String> modulesIn(String directory) throws IOException {
+    try (Stream<Path> modules = Files.list(Path.of("..", directory))) {
+      return modules
+          .filter(module -> Files.exists(module.resolve("pom.xml")))
+          .map(module -> directory + "/" + module.getFileName())
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static Set<String> packagesOf(String... modules) throws IOException {
     Set<String> packages = new TreeSet<>();
-    for (Path file :
-        mainFilesOf(
-            "features/explore", "features/repeat", "features/production", "features/deep")) {
+    for (Path file : mainFilesOf(modules)) {
       Matcher declaration = PACKAGE.matcher(Files.readString(file));
       if (declaration.find()) {
         packages.add(declaration.group(1));
       }
     }
-    assertThat(packages).contains("dev.redflag.rows", "dev.redflag.production.attach");
-    for (Path file :
-        mainFilesOf("core/agent", "core/instrument", "core/results", "redflag-agent")) {
-      String text = Files.readString(file).replace('/', '.');
-      assertThat(packages).as("%s", file).noneMatch(text::contains);
+    return packages;
+  }
+
+  private static Set<String> artifactsIn(String directory) throws IOException {
+    Set<String> artifacts = new TreeSet<>();
+    for (String module : modulesIn(directory)) {
+      artifacts.add(artifactsNamedBy(module).get(0));
     }
+    return artifacts;
+  }
+
+  /** Returns a module's own artifact, and then those of Redflag on which it depends. */
+  private static List<String> artifactsNamedBy(String module) throws IOException {
+    String pom = Files.readString(Path.of("..", module, "pom.xml"));
+    return ARTIFACT.matcher(pom).results().map(match -> match.group(1)).toList();
   }
 
   @Test
@@ -141,6 +219,8 @@ class ArchitectureTest {
         List.of(
             "core/agent/src/main/java/dev/redflag/agent/tests",
             "features/explore/src/main/java",
+            "features/explore-runtime/src/main/java",
+            "features/production-runtime/src/main/java",
             "features/repeat/src/main/java/dev/redflag/twins",
             "features/repeat/src/main/java/dev/redflag/repeat",
             "core/runtime/src/main/java/dev/redflag/runtime/mode")) {
