@@ -10,6 +10,8 @@ import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.thread.CheckedRanges;
+import dev.redflag.runtime.thread.StackBudget;
+import dev.redflag.runtime.thread.Threads;
 import java.redflag.Hook;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -55,7 +57,7 @@ class AccessHooksTest {
   @Test
   void theRecordTellsBothAccesses() {
     Live.Woven w = new Live.Woven();
-    int here = Live.site("count");
+    int here = Live.siteHere("count");
     int there = Live.site("count");
     Hook.writeField(w, here);
     Live.elsewhere(() -> Hook.readField(w, there));
@@ -71,6 +73,58 @@ class AccessHooksTest {
     assertThat(record.earlier().thread()).isEqualTo(Thread.currentThread().getName());
     assertThat(record.earlier().wholeStack()).isTrue();
     assertThat(record.earlier().stack()[0].getMethodName()).isEqualTo("theRecordTellsBothAccesses");
+  }
+
+  private static RaceRecord.AccessRecord earlierWriteOf(Live.Woven w) {
+    int there = Live.site("count");
+    Live.elsewhere(() -> Hook.readField(w, there));
+    List<Races.Tally> all = Races.tallies();
+    return all.get(all.size() - 1).record().earlier();
+  }
+
+  private static int write(Live.Woven w, int known) {
+    int site = known == 0 ? Live.siteHere("count") : known;
+    Hook.writeField(w, site);
+    return site;
+  }
+
+  @Test
+  void anAccessWithoutAStackDoesNotGetThatOfAnotherThread() {
+    int site = write(new Live.Woven(), 0);
+    Live.Woven w = new Live.Woven();
+    long hour = 3_600_000_000_000L;
+    long now = System.nanoTime();
+    StackBudget.JVM.charge(now + hour, now + hour); // spends the budget for an hour
+    try {
+      Live.elsewhere(
+          () -> {
+            Threads.current().history.allowanceUsed = Integer.MAX_VALUE;
+            write(w, site);
+          });
+    } finally {
+      StackBudget.JVM.charge(now - hour, now - hour);
+    }
+    RaceRecord.AccessRecord earlier = earlierWriteOf(w);
+    assertThat(earlier.thread()).isEqualTo("elsewhere");
+    assertThat(earlier.stack()).containsExactly(earlier.site().frame());
+  }
+
+  @Test
+  void aStackFromAnotherMethodIsNotShown() {
+    Live.Woven w = new Live.Woven();
+    Hook.writeField(w, Live.site("count"));
+    RaceRecord.AccessRecord earlier = earlierWriteOf(w);
+    assertThat(earlier.wholeStack()).isFalse();
+    assertThat(earlier.stack()).containsExactly(earlier.site().frame());
+  }
+
+  @Test
+  void aHookOnALaterLineGivesTheAccessOnlyItsCallers() {
+    Live.Woven w = new Live.Woven();
+    write(w, 0);
+    RaceRecord.AccessRecord earlier = earlierWriteOf(w);
+    assertThat(earlier.stack()[0]).isEqualTo(earlier.site().frame());
+    assertThat(earlier.stack()[1].getMethodName()).startsWith("aHookOnALaterLine");
   }
 
   /** Where another thread changes the field that a loop loads its array from. */

@@ -78,6 +78,23 @@ final class Live {
     return site(Woven.class, field, isStatic);
   }
 
+  /** Returns a site on an instance field, at the caller's own line. */
+  static int siteHere(String field) {
+    StackTraceElement at = new Throwable().getStackTrace()[1];
+    return Sites.register(
+        new Site(
+            at.getClassName(),
+            at.getMethodName(),
+            at.getFileName(),
+            at.getLineNumber(),
+            ++lines,
+            RECORD,
+            Woven.class.getName(),
+            field,
+            "I",
+            false));
+  }
+
   static int site(Class<?> owner, String field, boolean isStatic) {
     int line = ++lines;
     return Sites.register(

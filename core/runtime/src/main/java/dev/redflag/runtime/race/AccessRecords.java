@@ -47,8 +47,12 @@ final class AccessRecords {
     }
 
     AccessRecord describe() {
+      StackTraceElement[] frames = chain.frames();
       StackTraceElement[] stack =
-          late ? Stacks.from(chain.frames(), site.frame()) : site.complete(chain.frames());
+          late ? Stacks.from(frames, site.frame()) : Stacks.at(site, frames);
+      if (stack == null) {
+        stack = frames;
+      }
       return new AccessRecord(
           write,
           site,
@@ -74,7 +78,6 @@ final class AccessRecords {
 
     private final int number;
     private final @Nullable Site site;
-    private final int index;
     private final boolean write;
     private final @Nullable History history;
     private final History.@Nullable Entry entry;
@@ -83,7 +86,6 @@ final class AccessRecords {
     private final @Nullable String synchronization;
 
     Earlier(PriorAccess prior, @Nullable Object holder, int index) {
-      this.index = index;
       number = Epoch.site(prior.word);
       site = Sites.site(number);
       write = prior.write;
@@ -117,22 +119,17 @@ final class AccessRecords {
     }
 
     boolean hasWholeStack() {
-      return stackOf(site, index, entry) != null;
+      return stackOf(site, entry) != null;
     }
 
     AccessRecord describe() {
-      StackTraceElement[] stack = stackOf(site, index, entry);
+      StackTraceElement[] stack = stackOf(site, entry);
       boolean whole = stack != null;
       if (!whole && history != null) {
-        stack = stackOf(site, index, history.latestAt(number));
-      }
-      if (stack == null && history != null && history.lacksTraces) {
-        stack = stackOf(site, index, History.anyAt(number));
+        stack = stackOf(site, history.latestAt(number));
       }
       if (stack == null) {
         stack = site == null ? NO_STACK : new StackTraceElement[] {site.frame()};
-      } else if (site != null) {
-        stack = site.complete(stack);
       }
       return new AccessRecord(
           write,
@@ -149,20 +146,11 @@ final class AccessRecords {
     }
   }
 
-  /**
-   * Returns the stack trace of a history entry. Returns null if there is none, or if it was taken
-   * after the method that accessed an element had returned.
-   */
+  /** Returns the stack trace of a history entry, if it has one that passes through the site. */
   private static StackTraceElement @Nullable [] stackOf(
-      @Nullable Site site, int index, History.@Nullable Entry entry) {
+      @Nullable Site site, History.@Nullable Entry entry) {
     StackTraceElement[] chain = entry == null ? null : entry.stack();
-    boolean late =
-        chain != null
-            && index >= 0
-            && site != null
-            && site.complete(chain) == chain
-            && Stacks.indexOf(chain, site.frame()) < 0;
-    return late ? null : chain;
+    return (chain == null || site == null) ? chain : Stacks.at(site, chain);
   }
 
   private static @Nullable Work workOf(@Nullable History history, History.@Nullable Entry entry) {

@@ -76,13 +76,13 @@ public final class Stacks {
 
   @DontInline
   private static void take(ThreadState t, int site, boolean atAnyCost) {
-    if (t.thread == null || t.inRuntime) { // in a replay there is no call chain
+    // A replay has no call chain, and that of a late check is not the access's.
+    if (t.thread == null || t.inRuntime || t.reportsLate) {
       return;
     }
     History history = t.history;
     long start = System.nanoTime();
     if (!atAnyCost && !isAffordable(t, site, start)) {
-      history.lacksTraces = true;
       if (!hasFreeTraces(t)) {
         history.sampler.rest();
       }
@@ -192,6 +192,21 @@ public final class Stacks {
   /** The current call chain, innermost first, without frames of the runtime. */
   public static StackTraceElement[] current() {
     return new CallChain().frames();
+  }
+
+  /**
+   * Returns the stack trace of an access from the one that its hook took, or null if the accessing
+   * method had returned by then. A hook after a loop or in a handler stands on another line of that
+   * method, so only its callers are those of the access.
+   */
+  static StackTraceElement[] at(Site site, StackTraceElement[] ofHook) {
+    StackTraceElement[] chain = site.complete(ofHook);
+    StackTraceElement frame = site.frame();
+    int i = indexOf(chain, frame);
+    if (i < 0) {
+      return null;
+    }
+    return chain[i].getLineNumber() == frame.getLineNumber() ? chain : from(chain, frame);
   }
 
   /**

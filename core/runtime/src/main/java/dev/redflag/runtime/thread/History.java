@@ -39,9 +39,6 @@ public final class History {
   private int cursor;
   private int added;
 
-  /** True once the {@link StackBudget} has denied the thread a stack trace. */
-  public boolean lacksTraces;
-
   /**
    * Whether the outermost code of the thread is the project's; null until needed. Owned by the
    * thread.
@@ -141,7 +138,6 @@ public final class History {
     History alone = new History(threadName, firstClock, null);
     alone.creation = creation;
     alone.entries = entries;
-    alone.lacksTraces = lacksTraces;
     return alone;
   }
 
@@ -255,11 +251,6 @@ public final class History {
       }
     }
     return latest;
-  }
-
-  /** Returns an access at this site that any thread has remembered, or null. */
-  public static Entry anyAt(int site) {
-    return Remembered.ACCESSES.latestAt(site);
   }
 
   /**

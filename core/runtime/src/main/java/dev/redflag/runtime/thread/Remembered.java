@@ -57,18 +57,6 @@ final class Remembered extends Sweepable {
     }
   }
 
-  /** Returns the newest entry of a site, or null. */
-  History.Entry latestAt(int site) {
-    int newest = cursor;
-    for (int age = 1; age <= entries.length; age++) {
-      History.Entry entry = entries[newest - age & entries.length - 1];
-      if (entry != null && Epoch.site(entry.word) == site) {
-        return entry;
-      }
-    }
-    return null;
-  }
-
   @Override
   public void sweepIfNeeded() {
     for (int i = entries.length / ROUNDS; i >= 0 && named - cursor < 0; i--) {
