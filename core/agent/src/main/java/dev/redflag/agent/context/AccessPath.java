@@ -24,7 +24,7 @@ final class AccessPath {
   private @Nullable ObjectTrace trace;
 
   /**
-   * A frame outside the JDK.
+   * A frame outside the JDK and generated code.
    *
    * @param callee the frame that it calls; null if it makes the access itself
    */
@@ -52,6 +52,9 @@ final class AccessPath {
   private @Nullable CodeLocation locationOf(StackTraceElement frame) {
     String module = frame.getModuleName();
     if (module != null && (module.startsWith("java.") || module.startsWith("jdk."))) {
+      return null;
+    }
+    if (classes.isGenerated(frame.getClassName(), frame.getMethodName())) {
       return null;
     }
     CodeLocation location = classes.locationOf(frame.getClassName());

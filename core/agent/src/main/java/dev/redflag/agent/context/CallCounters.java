@@ -1,9 +1,10 @@
 package dev.redflag.agent.context;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -19,27 +20,27 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class CallCounters {
   private final ClassNode type;
-  private final String field;
   private final Set<MethodNode> visited = new HashSet<>();
 
-  /** The accesses of the field in the order of the code, through the calls within the class. */
-  private final List<FieldInsnNode> accesses = new ArrayList<>();
+  /**
+   * The first access of each field in the order of the code, through the calls within the class.
+   */
+  private final Map<String, FieldInsnNode> firstAccesses = new HashMap<>();
 
-  private CallCounters(ClassNode type, String field) {
+  private final Set<String> computed = new HashSet<>();
+
+  private CallCounters(ClassNode type) {
     this.type = type;
-    this.field = field;
   }
 
-  /**
-   * Returns true if the first access of a method stores a constant, and a later one a computed
-   * value.
-   */
-  static boolean isResetBy(ClassNode type, String method, String field) {
-    CallCounters search = new CallCounters(type, field);
+  /** Returns the fields in which a method first stores a constant, and later a computed value. */
+  static Set<String> resetBy(ClassNode type, String method) {
+    CallCounters search = new CallCounters(type);
     search.visit(method, "");
-    return !search.accesses.isEmpty()
-        && stores(search.accesses.get(0), true)
-        && search.accesses.stream().anyMatch(access -> stores(access, false));
+    return search.firstAccesses.values().stream()
+        .filter(first -> stores(first, true) && search.computed.contains(first.name))
+        .map(first -> first.name)
+        .collect(Collectors.toSet());
   }
 
   private void visit(String name, String descriptor) {
@@ -54,8 +55,11 @@ final class CallCounters {
   }
 
   private void visit(AbstractInsnNode insn) {
-    if (insn instanceof FieldInsnNode access && access.name.equals(field)) {
-      accesses.add(access);
+    if (insn instanceof FieldInsnNode access) {
+      firstAccesses.putIfAbsent(access.name, access);
+      if (stores(access, false)) {
+        computed.add(access.name);
+      }
     } else if (insn instanceof MethodInsnNode call
         && call.owner.equals(type.name)
         && !call.name.equals("<init>")) {

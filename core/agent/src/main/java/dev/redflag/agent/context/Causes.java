@@ -32,7 +32,7 @@ import org.objectweb.asm.tree.ClassNode;
  * Recognizes causes of a race that the usual fix of its pattern would not repair. A volatile field
  * removes such a race, but the code still does things in the wrong order.
  */
-record Causes(ProgramClasses classes) {
+final class Causes {
   private static final Set<RaceClass> ADVISE_VOLATILE =
       Set.of(
           RaceClass.FLAG,
@@ -40,8 +40,18 @@ record Causes(ProgramClasses classes) {
           RaceClass.TORN_VALUE,
           RaceClass.STATIC_FIELD,
           RaceClass.UNORDERED);
+  private static final Set<String> NUMBERS = Set.of("I", "J", "S", "F", "D");
   private static final String KEEP_LOCAL =
       "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call";
+
+  private final ProgramClasses classes;
+
+  /** The uses of the latest race's field, because one line usually has several races. */
+  private @Nullable WholeUse latestUse;
+
+  Causes(ProgramClasses classes) {
+    this.classes = classes;
+  }
 
   /** Returns the finding with a fix for its cause, or unchanged if no cause is recognized. */
   Finding explain(RaceRecord race, Finding finding) {
@@ -75,10 +85,15 @@ record Causes(ProgramClasses classes) {
             && finding.context().fix() == null
             && Advice.dependsOnUse(finding.variable());
     String fix =
-        (holder != null && isOwnCollection)
-            ? new WholeUse(classes, race, holder).advise(finding)
-            : null;
+        (holder != null && isOwnCollection) ? useOf(race, holder).advise(race, finding) : null;
     return fix == null ? finding : withFix(finding, fix);
+  }
+
+  private WholeUse useOf(RaceRecord race, String field) {
+    if (latestUse == null || !latestUse.fits(race, field)) {
+      latestUse = new WholeUse(classes, race, field);
+    }
+    return latestUse;
   }
 
   private Finding ofField(RaceRecord race, Finding finding) {
@@ -109,7 +124,7 @@ record Causes(ProgramClasses classes) {
                   : "give each thread its own instance, use")
               + " a local variable, or hold one lock from the write to the last use");
     }
-    String ofUse = new WholeUse(classes, race, finding.variable()).advise(finding);
+    String ofUse = useOf(race, finding.variable()).advise(race, finding);
     if (ofUse != null) {
       // A long or a double is only the type of this variable, and not the cause of its race.
       boolean misleads = finding.raceClass() == RaceClass.TORN_VALUE;
@@ -231,17 +246,23 @@ record Causes(ProgramClasses classes) {
 
   private boolean isResetByCall(AccessRecord access) {
     Site site = access.site();
-    ClassNode type =
-        (site == null || !String.valueOf(site.descriptor()).matches("[IJSFD]"))
+    ParsedClass type =
+        (site == null || !NUMBERS.contains(String.valueOf(site.descriptor())))
             ? null
             : classes.classFile(site.className());
-    return type != null
-        && Stream.of(access.stack())
-            .filter(
-                frame ->
-                    frame.getClassName().equals(site.className())
-                        && !frame.getMethodName().matches("main|<.*"))
-            .anyMatch(frame -> CallCounters.isResetBy(type, frame.getMethodName(), site.field()));
+    if (site == null || type == null) {
+      return false;
+    }
+    for (StackTraceElement frame : access.stack()) {
+      String method = frame.getMethodName();
+      if (frame.getClassName().equals(site.className())
+          && !method.equals("main")
+          && !method.startsWith("<")
+          && type.countersOf(method).contains(site.field())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns true if both threads store an object that they have just made, whatever was there. */

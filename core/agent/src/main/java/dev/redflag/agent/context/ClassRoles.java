@@ -1,6 +1,7 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.transform.HookTransformer;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.work.ToolPackages;
 import java.lang.ref.WeakReference;
@@ -8,11 +9,10 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.security.ProtectionDomain;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a class is main code, test code, a framework or a dependency. Thread-safe. */
-public final class ClassRoles implements Predicate<@Nullable ProtectionDomain> {
+public final class ClassRoles implements HookTransformer.Dependencies {
   /** What a class outside the JDK is to the project. */
   public enum ClassRole {
     MAIN,
@@ -52,10 +52,20 @@ public final class ClassRoles implements Predicate<@Nullable ProtectionDomain> {
     return known.location;
   }
 
-  /** Returns true if a domain is that of a dependency. */
+  /** Returns where a class comes from, even if a framework has defined it from bytes. */
+  public CodeLocation locationOf(String className, @Nullable ProtectionDomain domain) {
+    return ClassSearch.locate(className, locationOf(domain), outputs);
+  }
+
   @Override
-  public boolean test(@Nullable ProtectionDomain domain) {
-    return !locationOf(domain).isProject();
+  public boolean contains(
+      String className, @Nullable ProtectionDomain domain, @Nullable ClassLoader loader) {
+    CodeLocation declared = locationOf(domain);
+    boolean needsNoSearch =
+        ClassSearch.isTrusted(declared, loader)
+            || ToolPackages.contains(className)
+            || standard.of(className) != Scope.Verdict.WHOLE;
+    return !(needsNoSearch ? declared : locationOf(className, domain)).isProject();
   }
 
   /** Returns the role of a directory or a jar. */
@@ -72,7 +82,7 @@ public final class ClassRoles implements Predicate<@Nullable ProtectionDomain> {
   /** Returns the role of a class by its name and its location. */
   public ClassRole of(String className, @Nullable ProtectionDomain domain) {
     return standard.of(className) == Scope.Verdict.WHOLE
-        ? of(locationOf(domain))
+        ? of(locationOf(className, domain))
         : ClassRole.FRAMEWORK;
   }
 
@@ -80,7 +90,7 @@ public final class ClassRoles implements Predicate<@Nullable ProtectionDomain> {
   public ClassRole of(String className, ProtectionDomain domain, ClassLoader loader) {
     ClassRole role = ToolPackages.contains(className) ? ClassRole.FRAMEWORK : of(className, domain);
     URL file =
-        (role == ClassRole.MAIN && locationOf(domain).path() == null)
+        (role == ClassRole.MAIN && locationOf(className, domain).path() == null)
             ? loader.getResource(className.replace('.', '/') + ".class")
             : null;
     return file == null ? role : of(CodeLocation.ofResource(file, outputs));

@@ -34,7 +34,7 @@ public record CodeLocation(
    * Classifies a directory or jar by the innermost output that contains it. Of the other code,
    * directories belong to the project, and so do the jars that Maven and Gradle have built.
    */
-  private static CodeLocation of(Path path, List<BuildLayout.Output> outputs) {
+  static CodeLocation of(Path path, List<BuildLayout.Output> outputs) {
     BuildLayout.Output known = null;
     for (BuildLayout.Output output : outputs) {
       if (path.startsWith(output.path())

@@ -30,6 +30,7 @@ public final class FindingContexts {
   private final ProgramClasses classes;
   private final LibraryMisuse misuse;
   private final JdkMisuse jdkMisuse;
+  private final Causes causes;
 
   /** The names given to arrays and JDK objects, by identity hash. */
   private final Map<Integer, SharedObject> objects = new HashMap<>();
@@ -39,6 +40,7 @@ public final class FindingContexts {
     classes = new ProgramClasses(instrumentation, options.layout().outputs());
     misuse = new LibraryMisuse(classes);
     jdkMisuse = new JdkMisuse(classes);
+    causes = new Causes(classes);
   }
 
   /**
@@ -81,13 +83,14 @@ public final class FindingContexts {
 
   /**
    * Returns the finding to report for a result of {@link #findingOf}. All races inside one object
-   * of a JDK library become one finding. It gets a fix for its cause, if that is recognized.
+   * of a JDK library become one finding, and so do those on the generated state of one class. It
+   * gets a fix for its cause, if that is recognized.
    */
   public synchronized Finding attribute(RaceRecord record, Finding finding) {
     try {
-      Finding explained =
-          new Causes(classes).explain(record, withScope(jdkMisuse.attribute(record, finding)));
-      return withRoot(record, explained);
+      Finding explained = causes.explain(record, withScope(jdkMisuse.attribute(record, finding)));
+      return new UserNames(classes)
+          .apply(new GeneratedState(classes).attribute(record, withRoot(record, explained)));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       return finding;
     }

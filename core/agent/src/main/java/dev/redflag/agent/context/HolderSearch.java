@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -57,7 +56,7 @@ final class HolderSearch {
    *
    * @param code the class of the frame, or null if it cannot be read; then nothing is found
    */
-  HolderSearch(@Nullable ClassNode code, StackTraceElement frame) {
+  HolderSearch(@Nullable ParsedClass code, StackTraceElement frame) {
     uses = ProgramCode.onLine(code, frame).stream().filter(Operand::isReachable).toList();
   }
 

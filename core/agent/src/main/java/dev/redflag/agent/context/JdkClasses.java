@@ -1,7 +1,7 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.runtime.site.ClassRecords;
-import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.tree.ClassNode;
 
 /** Looks up the JDK classes on the stack of a race. Not safe for use by several threads. */
 final class JdkClasses {
@@ -28,6 +26,7 @@ final class JdkClasses {
           "com.sun.org.apache.xpath.internal.axes");
 
   private final Map<String, Optional<Class<?>>> classes = new HashMap<>();
+  private final Map<String, Optional<ParsedClass>> parsed = new HashMap<>();
   private final Map<List<Object>, Boolean> staticReceivers = new HashMap<>();
 
   /** Returns true if a frame runs the JDK's code, which includes compiled stylesheets. */
@@ -73,21 +72,21 @@ final class JdkClasses {
     return holder != null && holder.isStatic();
   }
 
-  private @Nullable ClassNode classFile(String name) {
+  /** If the class cannot be read, the race counts as the program's. */
+  private @Nullable ParsedClass classFile(String name) {
     Class<?> c = checkedClass(name);
     if (c == null) {
       return null;
     }
-    try (InputStream in = c.getModule().getResourceAsStream(name.replace('.', '/') + ".class")) {
-      if (in == null) {
-        return null;
-      }
-      ClassNode node = new ClassNode();
-      new ClassReader(in).accept(node, ClassReader.SKIP_FRAMES);
-      return node;
-    } catch (IOException e) {
-      return null; // the race then counts as the program's
-    }
+    ClassFiles module =
+        path -> {
+          try (InputStream in = c.getModule().getResourceAsStream(path)) {
+            return in == null ? null : in.readAllBytes();
+          }
+        };
+    return parsed
+        .computeIfAbsent(name, key -> Optional.ofNullable(ParsedClass.read(module, key)))
+        .orElse(null);
   }
 
   /** Returns true if a class is part of a DOM tree. */

@@ -16,7 +16,6 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -213,7 +212,7 @@ final class ObjectTrace {
 
   /** Returns the stored values of a final field, or of a private one that is set only once. */
   private List<Operand> storesTo(FieldInsnNode field) {
-    for (ClassNode type : program.hierarchyOf(field.owner).toList()) {
+    for (ParsedClass type : program.hierarchyOf(field.owner).toList()) {
       int closed = Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL;
       if (type.fields.stream()
           .anyMatch(f -> f.name.equals(field.name) && (f.access & closed) != 0)) {
@@ -284,12 +283,12 @@ final class ObjectTrace {
 
   /** Returns operands in a class, given the wanted depth of each instruction or a negative one. */
   private static List<Operand> operandsIn(
-      ClassNode type, Function<AbstractInsnNode, Integer> depthOf) {
+      ParsedClass type, Function<AbstractInsnNode, Integer> depthOf) {
     List<Operand> operands = new ArrayList<>();
     for (MethodNode method : type.methods) {
       for (AbstractInsnNode insn : method.instructions) {
         int depth = depthOf.apply(insn);
-        Code code = depth < 0 ? null : ProgramCode.analyze(type, method);
+        Code code = depth < 0 ? null : type.codeOf(method);
         if (code != null) {
           operands.add(new Operand(code, insn, depth));
         }

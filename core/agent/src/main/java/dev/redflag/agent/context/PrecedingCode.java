@@ -7,7 +7,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -30,7 +29,7 @@ final class PrecedingCode {
   }
 
   /** Returns the code of a frame, or null if its class file or its line is unknown. */
-  static @Nullable PrecedingCode of(@Nullable ClassNode code, StackTraceElement frame) {
+  static @Nullable PrecedingCode of(@Nullable ParsedClass code, StackTraceElement frame) {
     List<Operand> uses = ProgramCode.onLine(code, frame);
     return uses.isEmpty() ? null : new PrecedingCode(uses);
   }

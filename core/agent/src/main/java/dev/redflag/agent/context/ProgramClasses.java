@@ -2,19 +2,23 @@ package dev.redflag.agent.context;
 
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.instrument.classfile.ClassFiles;
 import java.lang.instrument.Instrumentation;
+import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Finds the location and the class file of the program's classes by name. Nothing is looked up
@@ -22,7 +26,9 @@ import org.objectweb.asm.tree.ClassNode;
  * hold any of the program's locks. Not safe for use by several threads.
  */
 final class ProgramClasses {
-  private static final int PARSED_CLASSES = 32;
+  /** Users end names in this way too, so it marks a class of Quarkus only if that has no file. */
+  private static final String BEAN = "_Bean";
+
   private static final String SOURCE_LAUNCHER = "com.sun.tools.javac.launcher.";
 
   private final Instrumentation instrumentation;
@@ -32,8 +38,10 @@ final class ProgramClasses {
   private final Map<String, WeakReference<Class<?>>> loaded = new HashMap<>();
 
   private final Map<String, Optional<CodeLocation>> locations = new HashMap<>();
-  private final Map<String, Optional<ClassNode>> parsed = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, SoftReference<Optional<ParsedClass>>> parsed = new HashMap<>();
+  private final Map<String, Set<String>> usedFields = new HashMap<>();
   private boolean scanned;
+  private int scannedClasses;
 
   /** Whether the classes may have changed since the last scan. */
   private boolean stale = true;
@@ -60,21 +68,37 @@ final class ProgramClasses {
   }
 
   /** Returns the class file of a class, or null if it cannot be read. */
-  @Nullable ClassNode classFile(String className) {
-    Optional<ClassNode> known = parsed.get(className);
+  @Nullable ParsedClass classFile(String className) {
+    SoftReference<Optional<ParsedClass>> kept = parsed.get(className);
+    Optional<ParsedClass> known = kept == null ? null : kept.get();
     if (known == null) {
       known = Optional.ofNullable(parse(className));
-      parsed.put(className, known);
-      if (parsed.size() > PARSED_CLASSES) {
-        parsed.remove(parsed.keySet().iterator().next());
-      }
+      parsed.put(className, new SoftReference<>(known));
     }
     return known.orElse(null);
   }
 
+  /** Returns the qualified names of the fields that a class accesses, without keeping its code. */
+  Set<String> fieldsUsedBy(String className) {
+    return usedFields.computeIfAbsent(className, this::readUsedFields);
+  }
+
+  private Set<String> readUsedFields(String className) {
+    Set<String> fields = new HashSet<>();
+    ParsedClass type = parse(className);
+    for (MethodNode method : type == null ? List.<MethodNode>of() : type.methods) {
+      for (AbstractInsnNode insn : method.instructions) {
+        if (insn instanceof FieldInsnNode access) {
+          fields.add(access.owner.replace('/', '.') + '.' + access.name);
+        }
+      }
+    }
+    return fields;
+  }
+
   /** Returns the names of the loaded classes in the package of a class. */
   List<String> loadedBeside(String className) {
-    if (stale) {
+    if (stale && instrumentation.getAllLoadedClasses().length != scannedClasses) {
       scan();
     }
     String prefix = className.substring(0, className.lastIndexOf('.') + 1);
@@ -87,6 +111,26 @@ final class ProgramClasses {
   boolean isOfProject(String className) {
     CodeLocation location = locationOf(className);
     return location != null && location.isProject();
+  }
+
+  /**
+   * Returns the class for which a framework has generated a class, or else that class itself. A
+   * user may write a name such as {@code Base_Subclass} too, so {@code Base} must exist.
+   */
+  String userClass(String className) {
+    String user = GeneratedNames.userClass(className);
+    if (className.endsWith(BEAN) && classFile(className) == null) {
+      user = className.substring(0, className.length() - BEAN.length());
+    }
+    boolean isCertain = user.equals(className) || className.indexOf('$', user.length()) >= 0;
+    return (isCertain || locationOf(user) != null) ? user : className;
+  }
+
+  /** Returns true if a framework has generated a field or method, or its whole class. */
+  boolean isGenerated(String className, String member) {
+    return GeneratedNames.isGeneratedMember(member)
+        || GeneratedNames.isJdkProxy(className)
+        || !userClass(className).equals(className);
   }
 
   /** Returns the superclass of a loaded class outside the JDK. */
@@ -118,8 +162,10 @@ final class ProgramClasses {
   private void scan() {
     stale = false;
     loaded.clear();
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
-      if (!c.isArray() && !c.isHidden() && CodeOrigin.isProgram(c)) {
+    Class<?>[] all = instrumentation.getAllLoadedClasses();
+    scannedClasses = all.length;
+    for (Class<?> c : all) {
+      if (CodeOrigin.isProgram(c) && !c.isArray() && !c.isHidden()) {
         loaded.putIfAbsent(c.getName(), new WeakReference<>(c));
       }
     }
@@ -137,19 +183,19 @@ final class ProgramClasses {
   }
 
   private CodeLocation locate(Class<?> c) {
-    return CodeLocation.among(c.getProtectionDomain(), projectCode);
+    CodeLocation declared = CodeLocation.among(c.getProtectionDomain(), projectCode);
+    return ClassSearch.isTrusted(declared, c.getClassLoader())
+        ? declared
+        : ClassSearch.locate(c.getName(), declared, projectCode);
   }
 
-  private @Nullable ClassNode parse(String className) {
-    String name = className.replace('.', '/');
+  private @Nullable ParsedClass parse(String className) {
     Class<?> c = find(className);
     if (c != null && c.getClassLoader().getClass().getName().startsWith(SOURCE_LAUNCHER)) {
-      return new ClassFiles.OfLoader(c.getClassLoader()).parse(name, ClassReader.SKIP_FRAMES);
+      return ParsedClass.read(new ClassFiles.OfLoader(c.getClassLoader()), className);
     }
     CodeLocation location = locationOf(className);
     Path path = location == null ? null : location.path();
-    return path == null
-        ? null
-        : new ClassFiles.OfRoot(path.toFile()).parse(name, ClassReader.SKIP_FRAMES);
+    return path == null ? null : ParsedClass.read(new ClassFiles.OfRoot(path.toFile()), className);
   }
 }

@@ -21,7 +21,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * Finds the instructions behind stack frames, and connects the values of callers and callees. It
@@ -29,9 +28,9 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
  *
  * @param files returns the code of a class by its binary name
  */
-record ProgramCode(Function<String, @Nullable ClassNode> files) {
+record ProgramCode(Function<String, @Nullable ParsedClass> files) {
   /** A method under analysis. */
-  record Code(ClassNode type, MethodNode method, ValueSources sources) {
+  record Code(ParsedClass type, MethodNode method, ValueSources sources) {
     /**
      * Returns the position of the last jump that loops around an instruction, or -1.
      *
@@ -150,14 +149,14 @@ record ProgramCode(Function<String, @Nullable ClassNode> files) {
   }
 
   /** Returns the instructions on the line of a frame, given its class if that can be read. */
-  static List<Operand> onLine(@Nullable ClassNode type, StackTraceElement frame) {
+  static List<Operand> onLine(@Nullable ParsedClass type, StackTraceElement frame) {
     List<Operand> uses = new ArrayList<>();
     for (MethodNode method : type == null ? List.<MethodNode>of() : type.methods) {
       List<AbstractInsnNode> line =
           method.name.equals(frame.getMethodName())
               ? Instructions.onLine(method, frame.getLineNumber())
               : List.of();
-      Code code = (type == null || line.isEmpty()) ? null : analyze(type, method);
+      Code code = (type == null || line.isEmpty()) ? null : type.codeOf(method);
       if (code != null) {
         line.forEach(insn -> uses.add(new Operand(code, insn, 0)));
       }
@@ -219,28 +218,20 @@ record ProgramCode(Function<String, @Nullable ClassNode> files) {
   }
 
   @Nullable Code codeOf(MethodInsnNode call) {
-    for (ClassNode type : hierarchyOf(call.owner).toList()) {
+    for (ParsedClass type : hierarchyOf(call.owner).toList()) {
       MethodNode method = Instructions.methodOf(type, call.name, call.desc);
       if (method != null) {
-        return method.instructions.size() == 0 ? null : analyze(type, method);
+        return method.instructions.size() == 0 ? null : type.codeOf(method);
       }
     }
     return null;
   }
 
   /** Returns a class and its superclasses outside the JDK, given an internal or a binary name. */
-  Stream<ClassNode> hierarchyOf(@Nullable String name) {
-    ClassNode type = name == null ? null : files.apply(name.replace('/', '.'));
+  Stream<ParsedClass> hierarchyOf(@Nullable String name) {
+    ParsedClass type = name == null ? null : files.apply(name.replace('/', '.'));
     return type == null
         ? Stream.empty()
         : Stream.concat(Stream.of(type), hierarchyOf(type.superName));
-  }
-
-  static @Nullable Code analyze(ClassNode type, MethodNode method) {
-    try {
-      return new Code(type, method, ValueSources.of(type.name, method));
-    } catch (AnalyzerException e) {
-      return null;
-    }
   }
 }

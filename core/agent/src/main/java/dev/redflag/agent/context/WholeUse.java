@@ -7,7 +7,6 @@ import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.FieldUses;
 import dev.redflag.instrument.effects.Sources;
-import dev.redflag.instrument.effects.StepReader;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.VariableUse;
@@ -20,26 +19,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /** Chooses the advice for a race from all uses of its field, and not only from its two accesses. */
 final class WholeUse {
   /** The most classes of a package that are searched for uses of a field. */
   private static final int MAX_NEIGHBORS = 200;
 
-  private final RaceRecord race;
+  private final String field;
+  private final Set<String> accessing;
   private final Map<CodeSymbol, List<CodeStep>> methods = new HashMap<>();
   private final Set<CodeSymbol> synchronizedMethods = new HashSet<>();
   private final FieldUses uses;
+  private @Nullable VariableUse ofField;
 
   /** Whether no code that was not read can use the field. */
   private boolean isComplete;
 
   /** Reads the users of a field, given by its qualified name, and the classes of the accesses. */
   WholeUse(ProgramClasses classes, RaceRecord race, String field) {
-    this.race = race;
+    this.field = field;
+    accessing = accessingClasses(race);
     String owner = field.substring(0, field.lastIndexOf('.'));
     String name = field.substring(owner.length() + 1);
     uses = new FieldUses(name, methods);
@@ -61,26 +61,28 @@ final class WholeUse {
     String nest = owner.split("\\$", -1)[0] + '$';
     neighbors.stream()
         .filter(other -> readsPackage || (other + '$').startsWith(nest))
-        .filter(other -> uses(classes.classFile(other), owner, name))
+        .filter(other -> classes.fieldsUsedBy(other).contains(field))
         .forEach(users::add);
-    Stream.of(race.current(), race.earlier())
-        .flatMap(one -> Stream.of(one.stack()).limit(2))
-        .forEach(frame -> users.add(frame.getClassName()));
+    users.addAll(accessing);
     users.forEach(user -> read(classes.classFile(user)));
   }
 
-  private static boolean uses(@Nullable ClassNode type, String owner, String field) {
-    return type != null
-        && type.methods.stream()
-            .flatMap(method -> Stream.of(method.instructions.toArray()))
-            .anyMatch(
-                insn ->
-                    insn instanceof FieldInsnNode access
-                        && access.name.equals(field)
-                        && access.owner.equals(owner.replace('.', '/')));
+  private static Set<String> accessingClasses(RaceRecord race) {
+    Set<String> names = new HashSet<>();
+    for (AccessRecord access : List.of(race.current(), race.earlier())) {
+      for (int i = 0; i < Math.min(2, access.stack().length); i++) {
+        names.add(access.stack()[i].getClassName());
+      }
+    }
+    return names;
   }
 
-  private void read(@Nullable ClassNode type) {
+  /** Returns true if the code that was read is also that of another race. */
+  boolean fits(RaceRecord race, String otherField) {
+    return field.equals(otherField) && accessing.equals(accessingClasses(race));
+  }
+
+  private void read(@Nullable ParsedClass type) {
     if (type == null) {
       return;
     }
@@ -90,21 +92,24 @@ final class WholeUse {
           == Opcodes.ACC_SYNCHRONIZED) {
         synchronizedMethods.add(symbol);
       }
-      try {
-        methods.put(symbol, StepReader.read(type.name, method));
-      } catch (AnalyzerException e) {
+      List<CodeStep> steps = type.stepsOf(method);
+      if (steps == null) {
         isComplete = false;
+      } else {
+        methods.put(symbol, steps);
       }
     }
   }
 
   /** Returns the advice for a race on the field or on its collection, or null if the usual fits. */
-  @Nullable String advise(Finding finding) {
-    if (locksWrongInstance(race.current(), race.earlier())
-        || locksWrongInstance(race.earlier(), race.current())) {
+  @Nullable String advise(RaceRecord race, Finding finding) {
+    if (finding.kind() != Finding.Kind.STATIC
+        && (locksWrongInstance(race.current(), race.earlier())
+            || locksWrongInstance(race.earlier(), race.current()))) {
       return Advice.ofField(RaceClass.UNORDERED, VariableUse.OTHER_INSTANCE);
     } else if (finding.kind() != Finding.Kind.OBJECT) {
-      return Advice.ofField(finding.raceClass(), uses.ofField());
+      ofField = ofField == null ? uses.ofField() : ofField;
+      return Advice.ofField(finding.raceClass(), ofField);
     }
     VariableUse use = uses.ofCollection();
     boolean allowsReplacement = use == VariableUse.SINGLE_STEPS || use == VariableUse.LOOP;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What HotSpot's compilers are told of our code (JEP 165): the first one calls hooks and does not
- * inline them, the second one leaves the weaver to the first. Nothing but speed depends on it; see
- * {@code docs/internals/decisions.md}.
+ * inline them, the second one leaves the weaver and the reports to the first. Nothing but speed
+ * depends on it; see {@code docs/internals/decisions.md}.
  */
 @NullMarked
 public final class CompilerDirectives {
@@ -22,6 +22,8 @@ public final class CompilerDirectives {
       """
       [{match: ["dev/redflag/shaded/*.*", WEAVERS
                 "dev/redflag/happensbefore/*.*", "dev/redflag/agent/transform/*.*",
+                "dev/redflag/agent/context/*.*", "dev/redflag/agent/output/*.*",
+                "dev/redflag/report/*.*", "dev/redflag/text/*.*",
                 "dev/redflag/analysis/*.*", "dev/redflag/runtime/race/Values.*",
                 "dev/redflag/runtime/race/Stacks.take"],
         c2: {Exclude: true}},

@@ -99,7 +99,7 @@ public final class EndReport implements Runnable {
   public synchronized void writeSession(Finding latest) {
     try {
       if (session != null && !made) {
-        session.add(latest, () -> run(false));
+        session.add(latest, () -> run(findings.added(), false));
       }
     } catch (IOException e) {
       StandardError.say("cannot write the findings for redflag run (" + e + ").");
@@ -205,7 +205,10 @@ public final class EndReport implements Runnable {
   }
 
   private Run run(boolean whole) {
-    List<Finding> all = findings.all();
+    return run(findings.all(), whole);
+  }
+
+  private Run run(List<Finding> all, boolean whole) {
     Sharing sharing = whole ? CoverageReport.sharing().withRaces(all) : null;
     return explorations.addTo(
         new Run(

@@ -56,13 +56,26 @@ public final class JvmFindings {
 
   /** Returns all findings so far, ranked. */
   List<Finding> all() {
+    return ranked(true);
+  }
+
+  /**
+   * Returns the findings that were added, ranked. It leaves out races that wait for their report.
+   */
+  List<Finding> added() {
+    return ranked(false);
+  }
+
+  private List<Finding> ranked(boolean withWaiting) {
     Map<String, Long> counts = new HashMap<>();
     for (Tally tally : Races.tallies()) {
       String id = findingId(Findings.idOf(tally.record()));
-      if (id == null) {
+      if (id == null && withWaiting) {
         id = add(tally.record()).id();
       }
-      counts.merge(id, tally.count(), Long::sum);
+      if (id != null) {
+        counts.merge(id, tally.count(), Long::sum);
+      }
     }
     List<Finding> findings = new ArrayList<>();
     synchronized (this) {

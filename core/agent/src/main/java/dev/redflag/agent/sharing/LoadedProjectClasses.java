@@ -5,6 +5,7 @@ import dev.redflag.agent.context.ClassRoles.ClassRole;
 import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.transform.Feature;
+import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.config.Scope;
@@ -50,7 +51,9 @@ public final class LoadedProjectClasses implements Feature {
   public void requestHooks(Definition definition, ReceivedClass received) {
     String className = definition.className();
     Class<?> redefined = definition.redefined();
-    Path root = rootOf(roles.locationOf(definition.domain()));
+    CodeLocation declared = roles.locationOf(definition.domain());
+    boolean isFromBytes = declared.path() == null && isChecked(className);
+    Path root = rootOf(isFromBytes ? roles.locationOf(className, definition.domain()) : declared);
     ClassRecord record =
         root == null ? null : ClassRecords.classRecord(className, definition.loader());
     if (root == null
@@ -105,7 +108,7 @@ public final class LoadedProjectClasses implements Feature {
     File directory = root.toFile();
     return directory.isDirectory()
         ? !new File(directory, name + ".class").isFile()
-        : (name.contains("$$") || name.contains("$MockitoMock$"));
+        : (name.contains("$$") || GeneratedNames.isGenerated(name.replace('/', '.')));
   }
 
   /** Returns the directory or jar of a domain, if it holds code of the project other than tests. */

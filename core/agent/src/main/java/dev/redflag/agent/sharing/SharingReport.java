@@ -2,6 +2,7 @@ package dev.redflag.agent.sharing;
 
 import dev.redflag.agent.tests.TestCounts;
 import dev.redflag.analysis.finding.FindingId;
+import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
 import dev.redflag.analysis.run.Sharing.Use;
@@ -95,6 +96,9 @@ public final class SharingReport {
     ClassUse use = ClassUse.of(summary.name());
     Map<String, Use> fields = new LinkedHashMap<>();
     for (String field : summary.fields()) {
+      if (GeneratedNames.isGeneratedMember(field)) {
+        continue;
+      }
       fields.put(
           field,
           switch (use.useOf(field)) {

@@ -17,7 +17,6 @@ import java.lang.instrument.ClassFileTransformer;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Gives each class that the JVM loads to its weaver. Never throws: a class that cannot be woven is
@@ -27,6 +26,12 @@ import java.util.function.Predicate;
  * orders nothing in the program.
  */
 public final class HookTransformer implements ClassFileTransformer {
+  /** The classes of the project's dependencies. */
+  public interface Dependencies {
+    /** Returns true if a class that is being defined is one of them. */
+    boolean contains(String className, ProtectionDomain domain, ClassLoader loader);
+  }
+
   private final Instrumenter instrumenter;
 
   /** For classes with rules, whose calls of their own methods may synchronize. */
@@ -40,7 +45,7 @@ public final class HookTransformer implements ClassFileTransformer {
   private final Coverage coverage;
   private final ClassDump dump;
   private final ClassCache cache;
-  private final Predicate<ProtectionDomain> isDependency;
+  private final Dependencies dependencies;
   private final Pipeline pipeline;
   private final boolean checksLateFinals = Detectors.installed().has(Capability.LATE_FINALS);
 
@@ -54,7 +59,7 @@ public final class HookTransformer implements ClassFileTransformer {
    * @param coverage is told of what could not be woven
    * @param dump folder into which woven classes are written, or null
    * @param cache the cache for JDK classes, or null
-   * @param isDependency recognizes the classes of dependencies
+   * @param dependencies recognizes the classes of dependencies
    * @param pipeline the features that add their own hooks
    */
   public HookTransformer(
@@ -66,10 +71,10 @@ public final class HookTransformer implements ClassFileTransformer {
       Coverage coverage,
       Path dump,
       ClassCache cache,
-      Predicate<ProtectionDomain> isDependency,
+      Dependencies dependencies,
       Pipeline pipeline) {
     this.pipeline = pipeline;
-    this.isDependency = isDependency;
+    this.dependencies = dependencies;
     this.cache = cache;
     this.instrumenter = instrumenter;
     this.unpruned = instrumenter.withoutPruning();
@@ -151,7 +156,7 @@ public final class HookTransformer implements ClassFileTransformer {
     } else if (redefined != null) {
       HookLinks.link(loader);
     }
-    boolean dependency = isDependency.test(domain);
+    boolean dependency = dependencies.contains(name.replace('/', '.'), domain, loader);
     NearbyClassFiles files = checksLateFinals ? new NearbyClassFiles(loader, domain) : null;
     byte[] woven =
         chosen.instrument(

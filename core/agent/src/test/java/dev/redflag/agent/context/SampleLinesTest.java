@@ -6,11 +6,11 @@ import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -19,9 +19,19 @@ import org.objectweb.asm.tree.MethodNode;
 class SampleLinesTest {
   private static final String SAMPLES = ArraySamples.class.getName();
 
-  private static ClassNode parse(String className) {
-    return new ClassFiles.OfLoader(ArraySamples.class.getClassLoader())
-        .parse(className.replace('.', '/'), 0);
+  private static ParsedClass parse(String className) {
+    return ParsedClass.read(
+        new ClassFiles.OfLoader(ArraySamples.class.getClassLoader()), className);
+  }
+
+  @Test
+  void eachMethodIsAnalyzedOnce() {
+    ParsedClass type = parse(SAMPLES);
+    for (MethodNode method : type.methods) {
+      assertThat(type.codeOf(method)).isNotNull().isSameAs(type.codeOf(method));
+      assertThat(type.stepsOf(method)).isNotNull().isSameAs(type.stepsOf(method));
+      assertThat(type.countersOf(method.name)).isSameAs(type.countersOf(method.name));
+    }
   }
 
   /**

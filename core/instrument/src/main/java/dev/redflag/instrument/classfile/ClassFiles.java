@@ -27,12 +27,16 @@ public interface ClassFiles {
 
   /** Parses a class with the flags of {@link ClassReader}, or returns null if it cannot be read. */
   default @Nullable ClassNode parse(String internalName, int flags) {
+    return parse(internalName, flags, new ClassNode());
+  }
+
+  /** Parses a class into an empty node, and returns that node, or null if it cannot be read. */
+  default <N extends ClassNode> @Nullable N parse(String internalName, int flags, N node) {
     try {
       byte[] bytes = read(internalName + ".class");
       if (bytes == null) {
         return null;
       }
-      ClassNode node = new ClassNode();
       new ClassReader(bytes).accept(node, flags);
       return node;
     } catch (IOException | RuntimeException e) {

@@ -62,7 +62,9 @@ public final class FieldUses {
           if (method.name().startsWith("<")) {
             return;
           }
-          int write = replacementBefore(steps, this::fills);
+          List<CodeStep> accesses = accessesIn(steps);
+          boolean storesObject = accesses.stream().anyMatch(this::storesObject);
+          int write = storesObject ? replacementBefore(steps, this::fills) : -1;
           if (write >= 0) {
             // After a test, the later steps may also run for an object that is in use already.
             boolean isLazy =
@@ -70,20 +72,39 @@ public final class FieldUses {
             uses.add(isLazy ? VariableUse.UNCLEAR : VariableUse.REPLACE_THEN_FILL);
             replacing.add(method);
             steps.forEach(call -> replacing.add(call.symbol()));
-          } else if (replacementBefore(steps, FieldUses::mayChange) >= 0) {
+          } else if (storesObject && replacementBefore(steps, FieldUses::mayChange) >= 0) {
             uses.add(VariableUse.UNCLEAR);
           } else {
-            uses.add(isCollection ? useOfCollection(steps) : useOfField(steps));
+            uses.add(isCollection ? useOfCollection(steps) : useOfField(accesses));
           }
         });
-    boolean isChangedElsewhere =
-        methods.entrySet().stream()
-            .filter(method -> !method.getKey().name().startsWith("<"))
-            .anyMatch(method -> !replacing.contains(method.getKey()) && changes(method.getValue()));
-    if (!replacing.isEmpty() && (isChangedElsewhere || uses.contains(VariableUse.CHECK_THEN_USE))) {
+    if (!replacing.isEmpty()
+        && (uses.contains(VariableUse.CHECK_THEN_USE) || isChangedOutside(replacing))) {
       return VariableUse.UNCLEAR;
     }
     return uses.stream().max(VariableUse::compareTo).orElseThrow();
+  }
+
+  private boolean isChangedOutside(Set<CodeSymbol> replacing) {
+    return methods.entrySet().stream()
+        .filter(method -> !method.getKey().name().startsWith("<"))
+        .anyMatch(method -> !replacing.contains(method.getKey()) && changes(method.getValue()));
+  }
+
+  private List<CodeStep> accessesIn(List<CodeStep> steps) {
+    List<CodeStep> accesses = new ArrayList<>();
+    for (CodeStep step : steps) {
+      if (step.symbol().name().equals(field)) {
+        accesses.add(step);
+      }
+    }
+    return accesses;
+  }
+
+  private boolean storesObject(CodeStep step) {
+    return writes(step)
+        && MAY_BE_MUTABLE.matcher(step.symbol().descriptor()).matches()
+        && !step.stored().ids().equals(List.of(Sources.NULL));
   }
 
   /** Returns the index of a write whose object a later step uses in some way, or -1. */
@@ -91,9 +112,7 @@ public final class FieldUses {
       List<CodeStep> steps, BiPredicate<CodeStep, Predicate<Integer>> use) {
     for (int i = 0; i < steps.size(); i++) {
       CodeStep write = steps.get(i);
-      if (writes(write)
-          && MAY_BE_MUTABLE.matcher(write.symbol().descriptor()).matches()
-          && !write.stored().ids().equals(List.of(Sources.NULL))) {
+      if (storesObject(write)) {
         int start = i;
         Predicate<Integer> isObject =
             id ->

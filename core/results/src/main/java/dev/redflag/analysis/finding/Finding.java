@@ -107,6 +107,11 @@ public record Finding(
     return BASELINE.equals(suppression);
   }
 
+  /** Returns true if it stands for all races on the state that a framework adds to a class. */
+  public boolean isOnWholeClass() {
+    return kind == Kind.OBJECT && context.object() == null && !Frames.isJdk(variable);
+  }
+
   /** Both accesses, the one that found the race first. */
   public List<FindingAccess> accesses() {
     return List.of(current, earlier);
@@ -242,6 +247,10 @@ public record Finding(
 
   @Override
   public String location() {
+    String ofEarlier = earlier.context().projectFrame();
+    if (isOnWholeClass() && current.context().projectFrame() == null && ofEarlier != null) {
+      return ofEarlier;
+    }
     return lanes().get(0).location();
   }
 

@@ -83,7 +83,10 @@ public record FindingContext(
     sharedThrough = List.copyOf(sharedThrough);
     sharedField =
         (sharedField == null && !sharedThrough.isEmpty()) ? sharedThrough.get(0) : sharedField;
-    tests = new TreeSet<>(tests).stream().limit(MAX_TESTS).map(Printable::wellFormed).toList();
+    tests =
+        tests.isEmpty()
+            ? List.of()
+            : new TreeSet<>(tests).stream().limit(MAX_TESTS).map(Printable::wellFormed).toList();
   }
 
   /** Returns the field that holds the racing array or object, or null if it is not known. */

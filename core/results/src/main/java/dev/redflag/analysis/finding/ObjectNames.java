@@ -29,6 +29,9 @@ final class ObjectNames {
     String holder = finding.context().holder();
     List<String> names = users(finding, true);
     names.addAll(holder == null ? users(finding, false) : List.of(holder));
+    if (finding.isOnWholeClass()) {
+      names.add(finding.variable());
+    }
     String root = finding.context().root();
     if (root != null) {
       names.add(root);
@@ -45,6 +48,8 @@ final class ObjectNames {
     String shared = finding.context().sharedField();
     if (shared != null) {
       return List.of(shared);
+    } else if (finding.isOnWholeClass()) {
+      return List.of(finding.variable());
     }
     String holder = finding.context().holder();
     List<String> names = users(finding, holder == null);

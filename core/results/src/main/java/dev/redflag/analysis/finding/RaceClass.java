@@ -11,6 +11,12 @@ public enum RaceClass {
       "an object that is not thread-safe is shared",
       "give each thread its own instance, or guard each whole use with one lock",
       false),
+  /** Several threads use an entity whose persistence framework keeps state in it. */
+  SHARED_ENTITY(
+      "shared-entity",
+      "two threads use this entity, which belongs to the thread of its session",
+      "hand over the key of the entity instead, and let the other thread load it in a session of its own",
+      false),
   /** A reference is looked at without the lock that it is set under. */
   DOUBLE_CHECKED_LOCKING(
       "double-checked-locking",

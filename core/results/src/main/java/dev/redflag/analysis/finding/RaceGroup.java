@@ -50,7 +50,9 @@ public record RaceGroup(List<Finding> findings) {
       return shared;
     }
     SharedObject object = finding.context().object();
-    if (object != null) {
+    if (finding.isOnWholeClass()) {
+      return finding.variable();
+    } else if (object != null) {
       return object.held() ? object.place() : kindOfObject(finding) + " in " + object.place();
     }
     return switch (finding.kind()) {

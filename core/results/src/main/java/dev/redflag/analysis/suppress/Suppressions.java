@@ -15,7 +15,11 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -196,8 +200,15 @@ public final class Suppressions {
 
   /** Returns the id of the first suppression that covers a result, or null if it is open. */
   public String coveringId(Result result) {
+    Map<NameKind, List<String>> namesByKind = new EnumMap<>(NameKind.class);
+    Set<String> annotated = new HashSet<>();
+    for (String element : result.namesOf(NameKind.ANNOTATION)) {
+      annotated.addAll(annotations.of(element));
+    }
     for (Suppression line : inForce()) {
-      if (line.covers(result) || isAnnotated(line, result)) {
+      List<String> names = namesByKind.computeIfAbsent(line.kind(), result::namesOf);
+      if (line.covers(result, names)
+          || (line.kind() == NameKind.ANNOTATION && annotated.contains(line.name()))) {
         return line.stanza().id();
       }
     }
@@ -222,12 +233,6 @@ public final class Suppressions {
       ids.add(line.stanza().id());
     }
     return ids;
-  }
-
-  private boolean isAnnotated(Suppression line, Result result) {
-    return line.kind() == NameKind.ANNOTATION
-        && result.namesOf(line.kind()).stream()
-            .anyMatch(element -> annotations.of(element).contains(line.name()));
   }
 
   /** The simple names of the annotations that cover races. */

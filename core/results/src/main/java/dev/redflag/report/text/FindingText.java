@@ -9,6 +9,8 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.RaceGroup;
@@ -150,10 +152,20 @@ public final class FindingText {
             + finding.raceClass().sentence()
             + ".");
     line("Fix: " + Advice.of(finding) + ".");
-    if (finding.pair() != null) {
+    if (finding.pair() != null && !isInGeneratedCode()) {
       line("Pair: " + finding.pair());
     }
     return out.toString();
+  }
+
+  private boolean isInGeneratedCode() {
+    return finding.accesses().stream()
+        .map(access -> Frames.method(access.site()))
+        .anyMatch(
+            method ->
+                GeneratedNames.isGenerated(Frames.className(method))
+                    || GeneratedNames.isGeneratedMember(
+                        method.substring(method.lastIndexOf('.') + 1)));
   }
 
   private void race() {
