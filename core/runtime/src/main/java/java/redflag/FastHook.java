@@ -423,11 +423,21 @@ public final class FastHook {
     return Retirement.admits(site) ? Hook.stateChanging(receiver, method, site) : null;
   }
 
-  /** Before a call that may change its receiver and then throw. */
+  /** Before a call that runs a callback, or may change its receiver and then throw. */
   @Hidden
   @ForceInline
-  public static int stateTrying(Object receiver, Object copy, int method, int site, int body) {
-    return Retirement.continues(site) ? Hook.stateTrying(receiver, copy, method, site, body) : -1;
+  public static int stateTrying(
+      Object receiver, Object operand, boolean hasCallback, int method, int site, int body) {
+    return Retirement.continues(site)
+        ? Hook.stateTrying(receiver, operand, hasCallback, method, site, body)
+        : -1;
+  }
+
+  /** Before the terminal operation of a stream. */
+  @Hidden
+  @ForceInline
+  public static int streamTrying(Object stream, boolean some, int site, int body) {
+    return Retirement.admits(site) ? Hook.streamTrying(stream, some, site, body) : -1;
   }
 
   /** Before a call that accesses a range of a buffer. */

@@ -587,13 +587,25 @@ public final class Hook {
   }
 
   /**
-   * Before a call that may have changed its receiver when it throws.
+   * Before a call that runs a callback, or may have changed its receiver when it throws.
    *
    * @return what {@link #stateTried} is given
    */
   @Hidden
-  public static int stateTrying(Object receiver, Object copy, int method, int site, int body) {
-    return ThrowingCalls.before(receiver, copy, method, site, body);
+  public static int stateTrying(
+      Object receiver, Object operand, boolean hasCallback, int method, int site, int body) {
+    return ThrowingCalls.before(receiver, operand, hasCallback, method, site, body);
+  }
+
+  /**
+   * Before the terminal operation of a stream.
+   *
+   * @param some whether it may leave elements out
+   * @return what {@link #stateTried} is given
+   */
+  @Hidden
+  public static int streamTrying(Object stream, boolean some, int site, int body) {
+    return ThrowingCalls.beforeStream(stream, some, site, body);
   }
 
   /** After such a call. */
@@ -604,8 +616,8 @@ public final class Hook {
 
   /** Where an exception came to that such a call may have thrown. */
   @Hidden
-  public static void stateThrown(int body) {
-    ThrowingCalls.afterThrow(body);
+  public static void stateThrown(Object thrown, int body) {
+    ThrowingCalls.afterThrow(thrown, body);
   }
 
   /** Before a call about several elements of a buffer at an index. */

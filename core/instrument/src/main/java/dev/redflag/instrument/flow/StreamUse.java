@@ -76,6 +76,11 @@ public final class StreamUse {
         && !streamsTold.contains(insn);
   }
 
+  /** Returns true if a terminal operation may return before it has seen all elements. */
+  public static boolean mayStopEarly(String name) {
+    return JdkFact.STREAM_SHORT_END.holdsFor(name);
+  }
+
   /**
    * Whether a call goes through all or some elements of a stream.
    *

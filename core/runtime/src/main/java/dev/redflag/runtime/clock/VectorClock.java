@@ -44,6 +44,11 @@ public final class VectorClock {
     return maker;
   }
 
+  /** Returns an equal clock that is a thread's own. */
+  public VectorClock madeBy(int newMaker) {
+    return new VectorClock(root, height, newMaker);
+  }
+
   /** The clock of a thread; zero where none is recorded. */
   public int get(int thread) {
     if (root instanceof int[] leaf) {

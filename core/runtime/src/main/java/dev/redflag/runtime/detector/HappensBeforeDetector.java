@@ -4,6 +4,7 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.CallbackOrder;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
@@ -33,6 +34,10 @@ public abstract class HappensBeforeDetector extends Detector {
     if (t.clock != before) {
       t.history.lastSync.recordAcquire(object, kind);
     }
+    CallbackOrder callbacks = t.jdk.callbacks;
+    if (callbacks != null) {
+      callbacks.onAcquire(t, object.clock, kind, before);
+    }
   }
 
   @Override
@@ -50,6 +55,10 @@ public abstract class HappensBeforeDetector extends Detector {
 
   private static void release(
       ThreadState t, SyncObject object, EdgeKind kind, VectorClock released) {
+    CallbackOrder callbacks = t.jdk.callbacks;
+    if (callbacks != null) {
+      callbacks.onRelease(kind);
+    }
     if (kind != EdgeKind.SHARED_LOCK && object.clock == released && !object.retractable) {
       return; // published already
     }
@@ -93,6 +102,7 @@ public abstract class HappensBeforeDetector extends Detector {
 
   @Override
   public void fork(ThreadState parent, ThreadState child) {
+    CallbackOrder.onHandOver(parent);
     child.acquireClock(parent.releaseClock());
   }
 

@@ -9,6 +9,7 @@ import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;
 import dev.redflag.runtime.site.UnorderedUses;
 import dev.redflag.runtime.sync.EdgeKind;
+import dev.redflag.runtime.thread.CallbackOrder;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.ArrayList;
@@ -37,7 +38,10 @@ public final class ClassInitHooks {
     try {
       ThreadState t = Threads.current();
       ClassRecord record = recordOf(classNumber);
+      CallbackOrder callbacks = t.jdk.callbacks;
+      t.jdk.callbacks = null; // This release hands nothing over.
       DETECTOR.release(t, record.initialization, EdgeKind.EDGE);
+      t.jdk.callbacks = callbacks;
       record.initialised = true;
       recordFirstUse(t, classNumber);
     } catch (Throwable error) {

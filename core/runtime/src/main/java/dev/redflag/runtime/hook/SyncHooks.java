@@ -6,6 +6,7 @@ import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.CallbackOrder;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.TestThreads;
@@ -166,6 +167,7 @@ public final class SyncHooks {
       if (sync != null) {
         t.waiting = null;
         DETECTOR.acquire(t, sync, EdgeKind.EXCLUSIVE_LOCK);
+        CallbackOrder.onWait(t);
         if (SIGNALS) {
           DETECTOR.acquire(t, sync, EdgeKind.SIGNAL);
         }
@@ -182,7 +184,9 @@ public final class SyncHooks {
    */
   public static void notifying(Object monitor) {
     if (ON) {
-      TestThreads.onNotify(Threads.current());
+      ThreadState t = Threads.current();
+      TestThreads.onNotify(t);
+      CallbackOrder.onHandOver(t);
     }
     if (!SIGNALS || monitor == null || !Thread.holdsLock(monitor)) {
       return;

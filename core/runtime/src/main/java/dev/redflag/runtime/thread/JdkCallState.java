@@ -12,8 +12,14 @@ public final class JdkCallState {
   /** The map iterators and entry sets that the thread used last. */
   public @Nullable RecentIterators iterators;
 
-  /** The calls in progress that may throw after they have changed their receiver. */
+  /** The calls in progress that run a callback, or may throw after they have made a change. */
   public @Nullable TriedCalls tried;
+
+  /** Receives the thread's synchronization while it may run a callback; otherwise null. */
+  public @Nullable CallbackOrder callbacks;
+
+  /** While this is set, reads of a state are not recorded, and their races have this doubt. */
+  public @Nullable String doubtOfReads;
 
   /** The site of the call on a synchronized wrapper that the thread is making, or 0. */
   public int wrapperSite;
@@ -46,7 +52,7 @@ public final class JdkCallState {
   /** Returns {@link #tried}, which is created on first use. */
   public TriedCalls triedCalls() {
     if (tried == null) {
-      tried = new TriedCalls();
+      tried = new TriedCalls(this);
     }
     return tried;
   }

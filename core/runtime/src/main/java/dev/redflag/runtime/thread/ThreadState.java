@@ -473,6 +473,16 @@ public final class ThreadState {
     return released == clock && !epochUsed;
   }
 
+  /** Returns true if the thread has neither learned nor published anything since it had a clock. */
+  public boolean isClock(VectorClock earlier) {
+    return clock == earlier;
+  }
+
+  /** Makes {@link #covers} false for a clock of another thread, although that clock is known. */
+  void uncover(VectorClock released) {
+    restoreClock(isClock(released) ? released.madeBy(serial) : clock);
+  }
+
   /** Undoes the acquires since the thread had an earlier clock. */
   public void restoreClock(VectorClock earlier) {
     clock = earlier;

@@ -13,9 +13,9 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
  * The calls of a method that a hook must follow even if they throw: {@code Object.wait}, and calls
- * that may have changed a JDK object by then. The hook is inserted at the start of each handler
- * that covers such a call. It is also in an added handler, which is last in the table and whose
- * frame holds only the exception.
+ * that may have changed a JDK object or run a callback by then. The hook is inserted at the start
+ * of each handler that covers such a call. It is also in an added handler, which is last in the
+ * table and whose frame holds only the exception.
  */
 @NullMarked
 public final class GuardedCalls {
@@ -114,7 +114,10 @@ public final class GuardedCalls {
     }
   }
 
+  /** Emits a hook where the exception is on top of the stack. */
   private Emitter emit(Emitter emitter, Hooks hook) {
-    return hook == Hooks.STATE_THROWN ? emitter.push(methodId).call(hook) : emitter.call(hook);
+    return hook == Hooks.STATE_THROWN
+        ? emitter.op(Opcodes.DUP).push(methodId).call(hook)
+        : emitter.call(hook);
   }
 }

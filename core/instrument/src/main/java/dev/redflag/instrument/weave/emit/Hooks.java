@@ -71,9 +71,10 @@ public enum Hooks {
   STATE_VALUE_COUNT("stateValueCount", "(Ljava/lang/Object;Ljava/lang/Object;II)J"),
   STATE_VALUE_RETURNED(
       "stateValueReturned", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;IJII)V"),
-  STATE_TRYING("stateTrying", "(Ljava/lang/Object;Ljava/lang/Object;III)I"),
+  STATE_TRYING("stateTrying", "(Ljava/lang/Object;Ljava/lang/Object;ZIII)I"),
+  STREAM_TRYING("streamTrying", "(Ljava/lang/Object;ZII)I"),
   STATE_TRIED("stateTried", "(I)V"),
-  STATE_THROWN("stateThrown", "(I)V"),
+  STATE_THROWN("stateThrown", "(Ljava/lang/Object;I)V"),
   STATE_SITE("stateSite", "(Ljava/lang/Object;)I"),
   STATE_ITERATED("stateIterated", "(Ljava/lang/Object;Ljava/lang/Object;I)V"),
   STATE_GIVEN("stateGiven", "(I)V"),

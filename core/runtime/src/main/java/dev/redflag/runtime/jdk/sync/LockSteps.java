@@ -5,6 +5,7 @@ import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.CallFrame;
+import dev.redflag.runtime.thread.CallbackOrder;
 import dev.redflag.runtime.thread.ThreadState;
 
 /** Taking and giving back of locks: the order, and what the thread holds. */
@@ -130,6 +131,7 @@ final class LockSteps {
     public void run(ThreadState t, CallFrame f) {
       if (f.kept != null) {
         DETECTOR.acquire(t, f.kept, EdgeKind.EXCLUSIVE_LOCK);
+        CallbackOrder.onWait(t);
       }
     }
   }

@@ -107,10 +107,13 @@ final class ArgumentWeaver {
       weaveOutcome(withOutcome, StateCall.numberOf(entries[withOutcome]));
     }
     Arguments.load(before, arguments, end); // receiver a b c
-    if (rearranges && ThrowingCallWeaver.mayChangeAndThrow(body, insn)) {
-      // The rearranged list is the first argument of a static method.
+    if (insn.getOpcode() == INVOKESTATIC
+        && (rearranges || insn.name.equals("max") || insn.name.equals("min"))
+        && ThrowingCallWeaver.isFollowed(body, insn)) {
+      // The collection is the first argument.
+      int copy = rearranges ? copyLocal : -1;
       ThrowingCallWeaver.weave(
-          body, insn, localOf(0), copyLocal, copyLocal + 1, StateCall.numberOf(entries[0]), site);
+          body, insn, localOf(0), copy, copyLocal + 1, StateCall.numberOf(entries[0]), site);
     }
     if (mayLock) {
       Emitter.after(body.code, insn).push(site).call(Hooks.STATE_GIVEN);

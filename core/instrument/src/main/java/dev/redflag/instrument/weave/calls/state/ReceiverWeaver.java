@@ -32,24 +32,26 @@ final class ReceiverWeaver {
         new StateCall(
             insn, entry, number, Instructions.push(site), end - 1, receiver, snapshot, result);
     Emitter before = Emitter.before(body.code, insn); // receiver a b
-    if (tryCopyOperands(before, call)) {
+    boolean isFollowed = ThrowingCallWeaver.isFollowed(body, insn);
+    if (!isFollowed && tryCopyOperands(before, call)) {
       call.emitWithOperands(before, body);
       return;
     }
     Type[] arguments = call.arguments();
     Arguments.store(before, arguments, body.locals.firstFree());
     before.op(DUP); // receiver receiver
-    if (call.has(StateMethods.AFTER)) {
+    if (isFollowed || call.has(StateMethods.AFTER)) {
       before.local(ASTORE, receiver).local(ALOAD, receiver);
     }
     call.emitBefore(before, body); // receiver
     Arguments.load(before, arguments, end); // receiver a b
     if (call.has(StateMethods.AFTER)) {
-      if (!call.has(StateMethods.KEYED) && ThrowingCallWeaver.mayChangeAndThrow(body, insn)) {
-        int copy = call.has(StateMethods.MOVED) ? snapshot : -1;
-        ThrowingCallWeaver.weave(body, insn, receiver, copy, result + 1, number, site);
-      }
       call.emitAfter(Emitter.after(body.code, insn));
+    }
+    if (isFollowed) {
+      int operand = call.has(StateMethods.MOVED) ? snapshot : -1;
+      operand = call.has(StateMethods.KEYED) ? call.argumentLocal() : operand;
+      ThrowingCallWeaver.weave(body, insn, receiver, operand, result + 1, number, site);
     }
   }
 

@@ -1,6 +1,9 @@
 package dev.redflag.instrument.weave.calls.state;
 
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ASTORE;
 import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 
 import dev.redflag.instrument.flow.StreamUse;
 import dev.redflag.instrument.weave.emit.Arguments;
@@ -31,22 +34,36 @@ final class TraversalWeaver {
   }
 
   /**
-   * Instruments the terminal operation of a stream that was created elsewhere.
+   * Instruments the terminal operation of a stream. It reads the source, unless that was done where
+   * the stream was created, and it lasts as long as its callbacks.
    *
    * @return whether the call is one, and so needs no other hook for its receiver
    */
   boolean tryWeaveStreamEnd(MethodInsnNode insn) {
-    boolean shortCircuits = streams.endsShort(insn);
-    if (!shortCircuits && !streams.ends(insn)) {
+    if (insn.getOpcode() != INVOKEINTERFACE || !StreamUse.isEnd(insn.owner, insn.name)) {
       return false;
     }
-    int site = body.site(insn.owner, insn.name, insn.desc);
-    if (site != 0) {
-      Emitter before = Emitter.before(body.code, insn);
-      Type[] arguments = Type.getArgumentTypes(insn.desc);
-      int end = Arguments.store(before, arguments, body.locals.firstFree());
-      before.op(DUP).push(shortCircuits ? 1 : 0).push(site).call(Hooks.STREAMED); // stream
-      Arguments.load(before, arguments, end); // stream a b
+    boolean reads = streams.endsShort(insn) || streams.ends(insn);
+    boolean isFollowed = !insn.name.equals("iterator") && ThrowingCallWeaver.canGuard(body, insn);
+    int site = (reads || isFollowed) ? body.site(insn.owner, insn.name, insn.desc) : 0;
+    if (site == 0) {
+      return true;
+    }
+    int shortCircuits = StreamUse.mayStopEarly(insn.name) ? 1 : 0;
+    Emitter before = Emitter.before(body.code, insn);
+    Type[] arguments = Type.getArgumentTypes(insn.desc);
+    int end = Arguments.store(before, arguments, body.locals.firstFree());
+    int stream = end + StateCall.SPARE_LOCALS;
+    if (reads) {
+      before.op(DUP).push(shortCircuits).push(site).call(Hooks.STREAMED); // stream
+    }
+    if (isFollowed) {
+      before.op(DUP).local(ASTORE, stream);
+    }
+    Arguments.load(before, arguments, end); // stream a b
+    if (isFollowed) {
+      before.local(ALOAD, stream).push(shortCircuits);
+      ThrowingCallWeaver.follow(body, insn, before, Hooks.STREAM_TRYING, stream, site);
     }
     return true;
   }

@@ -63,6 +63,13 @@ final class IteratorCalls {
     }
   }
 
+  /** Checks a read of the structure of the traversed collection. */
+  static void readTraversed(ThreadState t, Object iterator, StateEffect effect, int site) {
+    if (effect.field() >= 0) {
+      checkTraversed(t, iterator, effect, "hasNext", site);
+    }
+  }
+
   /** Checks a call on an entry: it reads the map's structure, and reads or writes one value. */
   static void beforeEntryCall(ThreadState t, Object entry, StateEffect effect, int site) {
     boolean write = effect.access().write();

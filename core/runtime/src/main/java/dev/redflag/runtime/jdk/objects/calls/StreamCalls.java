@@ -40,15 +40,20 @@ public final class StreamCalls {
               || !StreamSources.showsValues(spliterator);
       int from = structureOnly ? 0 : StreamSources.from(spliterator);
       int to = structureOnly ? 0 : StreamSources.to(spliterator, OPEN);
-      if (source.getClass().getClassLoader() != null && StreamSources.isByIterator(spliterator)) {
-        // The stream calls methods that the program may override, as a JDK method does on an
-        // argument.
-        ArgumentEffects.access(t, source, false, from, to, site);
-      } else {
-        Views.accessTargetElements(t, source, false, from, to, site);
-      }
+      read(t, spliterator, source, from, to, site);
     } catch (Throwable error) {
       Faults.caught("stream", error);
+    }
+  }
+
+  /** Checks a read of the structure of a stream's source, and of a range of its elements. */
+  static void read(ThreadState t, Object spliterator, Object source, int from, int to, int site) {
+    if (source.getClass().getClassLoader() != null && StreamSources.isByIterator(spliterator)) {
+      // The stream calls methods that the program may override, as a JDK method does on an
+      // argument.
+      ArgumentEffects.access(t, source, false, from, to, site);
+    } else {
+      Views.accessTargetElements(t, source, false, from, to, site);
     }
   }
 }

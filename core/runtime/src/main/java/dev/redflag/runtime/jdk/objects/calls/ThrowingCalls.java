@@ -1,11 +1,13 @@
 package dev.redflag.runtime.jdk.objects.calls;
 
+import dev.redflag.runtime.jdk.objects.Outcome;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StreamSources;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -15,8 +17,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks calls that may change their receiver and then throw, such as {@code removeIf}. The size or
- * the elements are saved before the call, and compared in the exception handler.
+ * Follows calls to their end, even if they throw. A call such as {@code removeIf} may change its
+ * receiver before that, so the size or the elements are saved, and compared in the exception
+ * handler. {@link CallbackCalls} checks the end of a call with a callback.
  */
 @NullMarked
 public final class ThrowingCalls {
@@ -25,44 +28,85 @@ public final class ThrowingCalls {
   private ThrowingCalls() {}
 
   /**
-   * Runs before the call.
+   * Runs before a call on a JDK object.
    *
-   * @param copy the result of {@link MovingCalls#before}, if the call moves elements
+   * @param operand the result of {@link MovingCalls#before} if the call moves elements, or its key
    * @param body the number of the calling method, which {@link #afterThrow} receives too
    * @return the argument for {@link #afterReturn}
    */
   @DontInline
   public static int before(
-      @Nullable Object receiver, @Nullable Object copy, int number, int site, int body) {
+      @Nullable Object receiver,
+      @Nullable Object operand,
+      boolean hasCallback,
+      int number,
+      int site,
+      int body) {
     if (!StateChecks.ON || receiver == null || site == 0) {
       return NOT_TRACKED;
     }
     StateEffect effect = SiteEffects.effect(receiver, number, site);
-    if (effect.kind() == StateKind.WRAPPER) {
+    if (effect.kind() == null || effect.kind() == StateKind.SYNCHRONIZED) {
+      return NOT_TRACKED;
+    } else if (effect.kind() == StateKind.WRAPPER) {
       Object inner = ProgramOverrides.forwardingTarget(receiver, effect, number);
-      return before(inner, copy, number, site, body);
+      return before(inner, operand, hasCallback, number, site, body);
     }
     ThreadState t = Threads.current();
-    if (effect.kind() == null || t.inRuntime) {
+    if (t.inRuntime) {
       return NOT_TRACKED;
     }
     try {
-      int size = copy == null ? comparableSize(t, receiver, effect) : 0;
-      if (size < 0) {
+      int size = comparableSize(t, receiver, effect);
+      if (size < 0 && operand == null && !hasCallback) {
         return NOT_TRACKED;
       }
-      TriedCalls.Call call = new TriedCalls.Call(receiver, copy, size, number, site, body);
-      return t.jdk.triedCalls().begin(call);
+      TriedCalls tried = t.jdk.triedCalls();
+      int token = tried.begin(receiver, operand, size, number, site, body);
+      if (hasCallback) {
+        tried.expectCallback(token, t);
+      }
+      return token;
     } catch (Throwable error) {
       Faults.caught("call that may throw", error);
       return NOT_TRACKED;
     }
   }
 
+  /**
+   * Runs before the terminal operation of a stream.
+   *
+   * @param mayStopEarly true if the operation may skip elements
+   * @return the argument for {@link #afterReturn}
+   */
+  @DontInline
+  public static int beforeStream(
+      @Nullable Object stream, boolean mayStopEarly, int site, int body) {
+    Object spliterator =
+        (StateChecks.ON && stream != null && site != 0) ? StreamSources.spliterator(stream) : null;
+    if (stream == null || spliterator == null) {
+      return NOT_TRACKED;
+    }
+    ThreadState t = Threads.current();
+    try {
+      if (t.inRuntime || StreamSources.drainsSourceFirst(stream)) {
+        return NOT_TRACKED;
+      }
+      boolean skips = mayStopEarly || StreamSources.leavesOut(stream);
+      TriedCalls tried = t.jdk.triedCalls();
+      int token = tried.begin(spliterator, skips, -1, CallbackCalls.STREAM, site, body);
+      tried.expectCallback(token, t);
+      return token;
+    } catch (Throwable error) {
+      Faults.caught("stream", error);
+      return NOT_TRACKED;
+    }
+  }
+
   /** Runs after the call has returned normally, with the result of {@link #before}. */
-  public static void afterReturn(int call) {
-    if (call >= 0) {
-      Threads.current().jdk.triedCalls().end(call);
+  public static void afterReturn(int token) {
+    if (token >= 0) {
+      end(Threads.current(), token, null);
     }
   }
 
@@ -73,30 +117,45 @@ public final class ThrowingCalls {
    * @param body the number of the method that contains the handler
    */
   @DontInline
-  public static void afterThrow(int body) {
+  public static void afterThrow(Object thrown, int body) {
     ThreadState t = Threads.current();
     TriedCalls tried = t.jdk.tried;
-    TriedCalls.Call call = tried == null || t.inRuntime ? null : tried.thrown(body);
+    if (tried != null && !t.inRuntime) {
+      end(t, tried.innermostOf(body), thrown);
+    }
+  }
+
+  @DontInline
+  private static void end(ThreadState t, int token, @Nullable Object thrown) {
+    TriedCalls tried = t.jdk.triedCalls();
+    TriedCalls.Call call = tried.get(token);
     if (call == null) {
       return;
     }
-    Object receiver = call.receiver();
     try {
-      if (call.copy() != null) {
-        MovingCalls.after(receiver, call.copy(), call.method(), call.site());
-        return;
-      }
-      StateEffect effect = SiteEffects.effect(receiver, call.method(), call.site());
-      int number = call.method() & ~StateTable.EXACT;
-      if (effect.kind() == null || ProgramOverrides.viewRunsProgram(receiver, effect, number)) {
-        return;
-      }
-      int size = comparableSize(t, receiver, effect);
-      if (size >= 0 && size != call.size()) {
-        Views.writeStructure(t, receiver, effect, call.site());
+      CallbackCalls.checkEnd(t, call, thrown);
+      if (thrown != null && call.method != CallbackCalls.STREAM && call.receiver != null) {
+        checkChanges(t, call.receiver, call);
       }
     } catch (Throwable error) {
-      Faults.caught("call that threw", error);
+      Faults.caught("end of a call on a JDK object", error);
+    } finally {
+      tried.end(token);
+    }
+  }
+
+  private static void checkChanges(ThreadState t, Object receiver, TriedCalls.Call call) {
+    StateEffect effect = SiteEffects.effect(receiver, call.method, call.site);
+    if (effect.kind() == null
+        || ProgramOverrides.viewRunsProgram(receiver, effect, call.method & ~StateTable.EXACT)) {
+      return;
+    } else if (effect.access().outcome() == Outcome.MOVED) {
+      MovingCalls.after(receiver, call.operand, call.method, call.site);
+      return;
+    }
+    int size = comparableSize(t, receiver, effect);
+    if (size >= 0 && call.size >= 0 && size != call.size) {
+      Views.writeStructure(t, receiver, effect, call.site);
     }
   }
 

@@ -160,6 +160,15 @@ public final class ValueCalls {
     }
   }
 
+  /** Checks a read of the value under a key. */
+  static void readValue(
+      ThreadState t, Object receiver, Object key, StateEffect effect, int number, int site) {
+    Object map = mapOf(receiver, effect, number);
+    if (map != null) {
+      MapValues.checkValue(t, map, place(receiver, map, key), key, false, site);
+    }
+  }
+
   /** The place of the value that a map, or a part of it, finds under a key. */
   private static long place(Object receiver, Object map, Object key) {
     return receiver != map && MapPlaces.isOutside(receiver, map, key)

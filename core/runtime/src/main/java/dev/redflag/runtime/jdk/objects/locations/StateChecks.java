@@ -134,7 +134,10 @@ public final class StateChecks {
       if (end - i < TableShadow.SHORT_RANGE && isRedundant(t, shadow, i, write)) {
         continue;
       }
-      if (WORDS && end - i > 1 && (array != null || DIRECT_BYTES.equals(name))) {
+      if (WORDS
+          && end - i > 1
+          && t.jdk.doubtOfReads == null
+          && (array != null || DIRECT_BYTES.equals(name))) {
         i = DETECTOR.run(t, shadow, i, end, site, write);
         if (i >= end) {
           break;
@@ -156,7 +159,8 @@ public final class StateChecks {
     if (isRedundant(t, shadow, location, write) || !recordSlow(t, shadow, location, write, site)) {
       return false;
     }
-    t.prior.doubt = CoarseStates.doubt(t, shadow.get(), site);
+    String doubt = t.jdk.doubtOfReads;
+    t.prior.doubt = doubt == null ? CoarseStates.doubt(t, shadow.get(), site) : doubt;
     return true;
   }
 
@@ -174,8 +178,11 @@ public final class StateChecks {
     }
     Object base = shadow.base(location);
     long slot = TableShadow.slot(location);
-    return write
-        ? DETECTOR.write(t, base, slot, shadow, site)
-        : DETECTOR.read(t, base, slot, shadow, site);
+    if (write) {
+      return DETECTOR.write(t, base, slot, shadow, site);
+    }
+    return t.jdk.doubtOfReads == null
+        ? DETECTOR.read(t, base, slot, shadow, site)
+        : DETECTOR.checkRead(t, base, slot, shadow, site);
   }
 }

@@ -85,6 +85,16 @@ public final class StreamSources {
     return false;
   }
 
+  /** Returns true if a stage takes all elements from the source before it passes one on. */
+  public static boolean drainsSourceFirst(Object stream) {
+    for (Object s = stream; s != null; s = Memory.U.getReference(s, PREVIOUS)) {
+      if (s.getClass().getName().startsWith("java.util.stream.SortedOps")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether a spliterator goes through a collection by methods that its class may override. */
   public static boolean isByIterator(Object spliterator) {
     String name = spliterator.getClass().getName();

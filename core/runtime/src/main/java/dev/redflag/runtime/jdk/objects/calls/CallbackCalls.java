@@ -1,0 +1,168 @@
+package dev.redflag.runtime.jdk.objects.calls;
+
+import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
+
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.clock.VectorClock;
+import dev.redflag.runtime.detector.Capability;
+import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.jdk.objects.Outcome;
+import dev.redflag.runtime.jdk.objects.StateKind;
+import dev.redflag.runtime.jdk.objects.StatePart;
+import dev.redflag.runtime.jdk.objects.StateTable;
+import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
+import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
+import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
+import dev.redflag.runtime.jdk.objects.effects.StateEffect;
+import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StreamSources;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.thread.CallbackOrder;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.TriedCalls.Call;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the end of a call that has run a callback, such as {@code computeIfAbsent}, {@code
+ * forEach} or the terminal operation of a stream. The call uses its collection until it returns.
+ */
+@NullMarked
+final class CallbackCalls {
+  /*
+   * The call has read the structure at its start. If the callbacks do not synchronize, that read
+   * races with every change during the call. Otherwise the structure is read again at the end, with
+   * a clock that lacks what the callbacks have learned only from locks. A change is then ordered
+   * only if it precedes the call, or if a callback has waited for it.
+   *
+   * The same holds for the value under the key of the call, and for the elements of a call that
+   * replaces or moves them. A traversal is finished with each element once its callback has it, so
+   * it may hand that element's slot to another thread. Its elements are therefore not recorded
+   * again, and a change of one is only suspected, and only if nothing was handed over.
+   */
+
+  /** In place of a method number: the call traverses a stream, and its operand says how far. */
+  static final int STREAM = -1;
+
+  private static final boolean REWINDS =
+      StateChecks.ON && Detectors.installed().has(Capability.UNDOABLE_ACQUIRES);
+
+  private static final Class<?> CONCURRENT_CHANGE =
+      Memory.jdkClass("java.util.ConcurrentModificationException");
+  private static final Class<?> ENUM_SET = Memory.jdkClass("java.util.EnumSet");
+  private static final Class<?> LINKED_LIST = Memory.jdkClass("java.util.LinkedList");
+  private static final Class<?> WEAK_MAP = Memory.jdkClass("java.util.WeakHashMap");
+
+  private static final String DOUBT =
+      "Another thread changed an element while a call with a callback went through the collection."
+          + " That is harmless if the callback had already passed this element on.";
+
+  private CallbackCalls() {}
+
+  /**
+   * Checks a call that has ended.
+   *
+   * @param thrown what it has thrown; null if it has returned
+   */
+  static void checkEnd(ThreadState t, Call call, @Nullable Object thrown) {
+    VectorClock start = call.clock;
+    CallbackOrder order = t.jdk.callbacks;
+    if (start == null || order == null || (REWINDS && t.epoch == call.epoch && t.isClock(start))) {
+      return;
+    }
+    boolean handedOver = order.handOvers() != call.handOvers;
+    boolean signalled = handedOver || order.signals() != call.signals;
+    boolean noticedChange = CONCURRENT_CHANGE.isInstance(thrown);
+    if (signalled && !noticedChange && (thrown != null || mayEndAtCallback(call))) {
+      return;
+    }
+    // After that exception, an atomic counter in the callback has ordered the change by chance too.
+    boolean mayHaveWaited = handedOver || order.polls() != call.polls;
+    VectorClock awaited = (noticedChange && !mayHaveWaited) ? start : order.awaitedSince(start);
+    if (awaited == null || !REWINDS) {
+      read(t, call, signalled);
+      return;
+    }
+    t.useEpoch();
+    VectorClock known = t.releaseClock(); // In a new epoch, no read is redundant.
+    if (Epoch.thread(t.epoch) == Epoch.thread(call.epoch)) {
+      t.restoreClock(awaited);
+    }
+    try {
+      read(t, call, signalled);
+    } finally {
+      t.restoreClock(known);
+    }
+  }
+
+  /**
+   * Returns true if the call may not look at the structure after its last callback, or if the model
+   * takes a change of an element for one of the structure.
+   */
+  private static boolean mayEndAtCallback(Call call) {
+    Object collection = call.method == STREAM ? sourceOf(call) : call.receiver;
+    return (call.method == STREAM && Boolean.TRUE.equals(call.operand))
+        || LINKED_LIST.isInstance(collection)
+        || WEAK_MAP.isInstance(collection);
+  }
+
+  private static @Nullable Object sourceOf(Call call) {
+    return call.receiver == null ? null : StreamSources.source(call.receiver);
+  }
+
+  private static void read(ThreadState t, Call call, boolean signalled) {
+    Object receiver = call.receiver;
+    if (receiver == null) {
+      return;
+    } else if (call.method == STREAM) {
+      readStream(t, call, receiver, signalled);
+      return;
+    }
+    StateEffect effect = SiteEffects.effect(receiver, call.method, call.site);
+    int number = call.method & ~StateTable.EXACT;
+    if (effect.kind() == StateKind.ITERATOR) {
+      IteratorCalls.readTraversed(t, receiver, effect, call.site);
+    } else if (effect.kind() != null
+        && !ENUM_SET.isInstance(receiver) // It goes through a copy.
+        && !ProgramOverrides.viewRunsProgram(receiver, effect, number)) {
+      Views.readStructure(t, receiver, effect, call.site);
+      readContent(t, call, receiver, effect, signalled);
+    }
+  }
+
+  private static void readContent(
+      ThreadState t, Call call, Object receiver, StateEffect effect, boolean signalled) {
+    int number = call.method & ~StateTable.EXACT;
+    if (effect.access().part() == StatePart.VALUE) {
+      ValueCalls.readValue(t, receiver, call.operand, effect, number, call.site);
+    } else if (effect.access().outcome() == Outcome.MOVED
+        || StateTable.method(number).name().equals("replaceAll")) {
+      Views.readElements(t, receiver, effect, 0, OPEN, call.site);
+    } else if (!signalled) {
+      suspectElements(t, receiver, effect, call.site);
+    }
+  }
+
+  private static void readStream(ThreadState t, Call call, Object spliterator, boolean signalled) {
+    Object source = sourceOf(call);
+    if (source == null || source.getClass().isArray() || ENUM_SET.isInstance(source)) {
+      return;
+    }
+    StreamCalls.read(t, spliterator, source, 0, 0, call.site);
+    boolean readsAll = Boolean.FALSE.equals(call.operand) && StreamSources.showsValues(spliterator);
+    if (readsAll && !signalled && source.getClass().getClassLoader() == null) {
+      suspectElements(t, source, ClassEffects.readOf(source), call.site);
+    }
+  }
+
+  private static void suspectElements(ThreadState t, Object o, StateEffect effect, int site) {
+    if (StateChecks.EPOCHS && effect.kind() != null) {
+      t.jdk.doubtOfReads = DOUBT;
+      try {
+        Views.readElements(t, o, effect, 0, OPEN, site);
+      } finally {
+        t.jdk.doubtOfReads = null;
+      }
+    }
+  }
+}
