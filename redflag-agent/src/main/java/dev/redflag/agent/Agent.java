@@ -8,6 +8,7 @@ import dev.redflag.agent.mode.AgentRun;
 import dev.redflag.agent.mode.FeatureModule;
 import dev.redflag.agent.mode.FeatureModules;
 import dev.redflag.agent.mode.full.FullMode;
+import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -47,6 +48,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
         BuildToolMark.leave(options.launch(), tool); // Notifies the launcher.
       } else {
         ModuleAccess.open(instrumentation);
+        refuseTrainingRun();
         OtherAgents.noteEarlier(instrumentation);
         AgentMode mode = mode(options, texts);
         EndReport report = AgentRun.start(mode, options, instrumentation);
@@ -63,6 +65,13 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
     } catch (IOException e) {
       StandardError.say("detection is off: the directory of redflag run is gone (" + e + ").");
       FailedStart.record(argument, e.toString());
+    }
+  }
+
+  private static void refuseTrainingRun() throws OptionException {
+    String refusal = ClassArchiveFlags.refusal(ModuleAccess.jvmArguments());
+    if (refusal != null) {
+      throw new OptionException(refusal);
     }
   }
 

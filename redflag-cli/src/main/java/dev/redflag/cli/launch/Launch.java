@@ -2,6 +2,7 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
@@ -231,6 +232,10 @@ public final class Launch {
   }
 
   private Process start(Path agent, SessionFolder session) throws CommandException {
+    String refusal = ClassArchiveFlags.refusal(command, System.getenv());
+    if (refusal != null) {
+      throw CommandException.usage(refusal);
+    }
     ProcessBuilder builder;
     try {
       String flag = AgentFlag.of(AgentFlag.usableJar(agent, session.path()), session.path());

@@ -4,6 +4,7 @@ import dev.redflag.agent.boot.PreMain;
 import java.lang.instrument.Instrumentation;
 import java.util.Map;
 import java.util.Set;
+import jdk.internal.misc.VM;
 
 /** Lets the runtime and the agent see the packages of {@code java.base} that they are built on. */
 public final class ModuleAccess {
@@ -23,5 +24,10 @@ public final class ModuleAccess {
             "jdk.internal.vm", Set.of(agent));
     instrumentation.redefineModule(
         Object.class.getModule(), Set.of(), exports, Map.of(), Set.of(), Map.of());
+  }
+
+  /** Returns the JVM's own arguments, from all their sources, or null. Needs {@link #open}. */
+  public static String[] jvmArguments() {
+    return VM.getRuntimeArguments();
   }
 }

@@ -13,10 +13,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the JVM flags that write or require a class archive. With an agent, they stop the JVM
- * before the agent can say anything, and the JVM's own message does not name them.
+ * before the agent can say anything, and the JVM's own message does not name them. The training run
+ * of an AOT cache starts, but crashes when it archives the instrumented classes.
  */
 @NullMarked
 public final class ClassArchiveFlags {
@@ -25,13 +27,37 @@ public final class ClassArchiveFlags {
           "-XX:(AOTMode=on|ArchiveClassesAtExit|\\+AutoCreateSharedArchive"
               + "|\\+RecordDynamicDumpInfo)\\b");
 
+  private static final Pattern TRAINING =
+      Pattern.compile("(?<![^\\s\"'=])-XX:(AOTMode=record|AOTCacheOutput)\\b");
+
   private static final List<String> VARIABLES =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JAVA_OPTS");
 
   private ClassArchiveFlags() {}
 
-  /** Returns a warning for each such flag in a command, its argument files or its environment. */
-  public static List<String> warnings(List<String> command, Map<String, String> environment) {
+  /**
+   * Returns why Redflag refuses a command as a training run, as a clause, or null if it is none.
+   */
+  public static @Nullable String refusal(List<String> command, Map<String, String> environment) {
+    Matcher flag = TRAINING.matcher(textOf(command, environment));
+    return flag.find()
+        ? flag.group()
+            + " makes this the training run of an AOT cache, which the JVM cannot record with"
+            + " Redflag. Create the cache without Redflag, or remove that flag"
+        : null;
+  }
+
+  /** Returns why Redflag refuses to work in a JVM with these arguments, or null. */
+  public static @Nullable String refusal(String @Nullable [] jvmArguments) {
+    for (int i = 0; jvmArguments != null && i < jvmArguments.length; i++) {
+      if (jvmArguments[i].startsWith("-XX:AOT")) {
+        return refusal(List.of(jvmArguments), Map.of());
+      }
+    }
+    return null;
+  }
+
+  private static String textOf(List<String> command, Map<String, String> environment) {
     List<String> texts = new ArrayList<>();
     for (String word : command) {
       texts.add(word.startsWith("@") ? contentOf(word.substring(1)) : word);
@@ -39,7 +65,12 @@ public final class ClassArchiveFlags {
     for (String variable : VARIABLES) {
       texts.add(environment.getOrDefault(variable, ""));
     }
-    String all = String.join(" ", texts);
+    return String.join(" ", texts);
+  }
+
+  /** Returns a warning for each such flag in a command, its argument files or its environment. */
+  public static List<String> warnings(List<String> command, Map<String, String> environment) {
+    String all = textOf(command, environment);
     if (all.contains("-XX:+AllowArchivingWithJavaAgent")) {
       return List.of();
     }

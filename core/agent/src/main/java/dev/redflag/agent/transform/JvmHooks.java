@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.instrument.jdk.JvmHookWeaver;
+import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -37,6 +38,15 @@ public final class JvmHooks implements ClassFileTransformer {
     JvmHooks hooks = new JvmHooks(instrumentation);
     instrumentation.addTransformer(hooks, true);
     return hooks;
+  }
+
+  /** Installs the hooks in a running JVM, but only if it has a security manager. */
+  @SuppressWarnings("removal")
+  public static void applyIfRestricted(Instrumentation instrumentation) {
+    if (System.getSecurityManager() != null) {
+      Threads.current(); // The hook must not have to load these classes.
+      register(instrumentation).ensureApplied();
+    }
   }
 
   /** Retransforms the classes, unless the mode has done so. */

@@ -37,8 +37,8 @@ public final class OtherAgents {
    * those of the class path is an agent's.
    */
   public static void noteEarlier(Instrumentation instrumentation) {
-    if (!Thread.currentThread().getName().equals("main")) {
-      return; // Redflag was attached to a running program.
+    if (!isBeforeMain()) {
+      return;
     }
     Map<CodeSource, Boolean> agentJars = new HashMap<>();
     for (Class<?> c : instrumentation.getAllLoadedClasses()) {
@@ -58,6 +58,11 @@ public final class OtherAgents {
         }
       }
     }
+  }
+
+  /** While the agent starts, returns false if it was attached to a running program. */
+  public static boolean isBeforeMain() {
+    return Thread.currentThread().getName().equals("main");
   }
 
   /** Returns true if a loaded class belongs to another agent. */

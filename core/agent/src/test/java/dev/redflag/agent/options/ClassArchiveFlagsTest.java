@@ -26,6 +26,18 @@ class ClassArchiveFlagsTest {
   }
 
   @Test
+  void aTrainingRunIsRefusedByItsFlag() {
+    assertThat(ClassArchiveFlags.refusal(List.of("java", "-XX:AOTCacheOutput=a.aot"), Map.of()))
+        .startsWith("-XX:AOTCacheOutput ");
+    assertThat(
+            ClassArchiveFlags.refusal(
+                List.of("mvn"), Map.of("JAVA_TOOL_OPTIONS", "-Xmx1g -XX:AOTMode=record")))
+        .startsWith("-XX:AOTMode=record ");
+    assertThat(ClassArchiveFlags.refusal(new String[] {"-XX:AOTCache=a.aot", "-XX:AOTMode=auto"}))
+        .isNull();
+  }
+
+  @Test
   void flagsWithWhichTheJvmStartsGetNoWarning() {
     List<String> command = List.of("java", "-XX:AOTMode=auto", "-XX:SharedArchiveFile=a", "Main");
 

@@ -53,7 +53,8 @@ public final class StreamUse {
     };
   }
 
-  private static boolean makes(MethodInsnNode insn) {
+  /** Returns true if a call makes a stream, which reads its source only when it is run. */
+  public static boolean makes(MethodInsnNode insn) {
     return insn.desc.startsWith("()Ljava/util/stream/")
         && !isOfStream(insn.owner)
         && switch (insn.name) {
@@ -74,6 +75,11 @@ public final class StreamUse {
     return isOfStream(insn)
         && JdkFact.STREAM_SHORT_END.holdsFor(insn.name)
         && !streamsTold.contains(insn);
+  }
+
+  /** Returns true if a call runs a stream, and does not only return an iterator for it. */
+  public static boolean runs(String owner, String name) {
+    return isEnd(owner, name) && !name.equals("iterator");
   }
 
   /** Returns true if a terminal operation may return before it has seen all elements. */

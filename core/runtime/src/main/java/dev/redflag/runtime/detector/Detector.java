@@ -7,6 +7,7 @@ import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadObserver;
 import dev.redflag.runtime.thread.ThreadState;
+import java.lang.reflect.Method;
 
 /**
  * A race detector, fed with the events of a run by the hooks or by a replayed trace.
@@ -188,6 +189,14 @@ public abstract class Detector implements ThreadObserver {
    * @param effect a constant of {@link Unobserved}
    */
   public void unobserved(ThreadState t, int effect) {}
+
+  /**
+   * Returns the methods that a class of the program declares, for the model of JDK objects. The
+   * default uses reflection, which loads the types of their parameters.
+   */
+  public Method[] methodsOf(Class<?> type) {
+    return type.getDeclaredMethods();
+  }
 
   /** Counters for {@code --stats}: pairs of name and value, in order. */
   public String[] statistics() {

@@ -3,7 +3,6 @@ package dev.redflag.production.attach;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
-import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.Option;
@@ -11,6 +10,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.EndReport;
+import dev.redflag.agent.transform.JvmHooks;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
@@ -87,6 +87,7 @@ public final class Sampler {
   /** Prepares; once a JVM. */
   static Sampler install(Instrumentation instrumentation) {
     ModuleAccess.open(instrumentation);
+    JvmHooks.applyIfRestricted(instrumentation);
     Sampler made = new Sampler(instrumentation);
     JvmEnd.register(new Guarded(made::end), () -> {});
     return made;
@@ -133,8 +134,7 @@ public final class Sampler {
     folder = in;
     stats = options.stats();
     SiteRun begun = run;
-    OwnThread.start(
-        ProbeDetectors.THREAD_NAME,
+    ProbeDetectors.startThread(
         () -> {
           begun.run();
           end(begun);

@@ -2,6 +2,7 @@ package dev.redflag.production.datacollider;
 
 import dev.redflag.agent.options.CollideOptions;
 import dev.redflag.agent.options.Suspects;
+import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.production.instrument.sampling.AccessSite;
@@ -177,6 +178,9 @@ public final class Collide implements SiteRun {
       made.failures.setInstalled(true);
     }
     made.reweaver = Reweaver.begin(instrumentation, made.sampling);
+    if (cold != null && OtherAgents.isBeforeMain()) {
+      made.reweaver.announcePreloaded(made.code::isChecked);
+    }
     made.weaveNamed();
     return made;
   }

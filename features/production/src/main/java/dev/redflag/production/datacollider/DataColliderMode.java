@@ -1,7 +1,6 @@
 package dev.redflag.production.datacollider;
 
 import dev.redflag.agent.lifecycle.CompilerDirectives;
-import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;
@@ -79,7 +78,7 @@ public record DataColliderMode(Options options) implements AgentMode {
             instrumentation,
             StandardError::say,
             cold);
-    OwnThread.start(ProbeDetectors.THREAD_NAME, collide);
+    ProbeDetectors.startThread(collide);
     return () -> {
       collide.complain();
       String nothing = collide.nothingSampled();

@@ -1,7 +1,8 @@
 package dev.redflag.production.datacollider;
 
 import dev.redflag.production.instrument.sampling.AccessSite;
-import java.lang.reflect.Field;
+import dev.redflag.production.runtime.sampling.ResolvedMember;
+import dev.redflag.runtime.memory.Memory;
 import java.lang.reflect.Modifier;
 
 /**
@@ -36,30 +37,11 @@ record FieldName(String owner, String name, String type) {
    * @param named the owner
    */
   boolean canRace(Class<?> named) {
-    Field field = find(named);
-    return field != null && (field.getModifiers() & (Modifier.FINAL | Modifier.VOLATILE)) == 0;
-  }
-
-  /** As the JVM finds a field (JVMS 5.4.3.2). */
-  private Field find(Class<?> c) {
-    if (c == null) {
-      return null;
-    }
-    try {
-      for (Field f : c.getDeclaredFields()) {
-        if (f.getName().equals(name) && f.getType().descriptorString().equals(type)) {
-          return f;
-        }
-      }
-    } catch (LinkageError | TypeNotPresentException e) {
-      return null; // the type of one of them is missing
-    }
-    for (Class<?> i : c.getInterfaces()) {
-      Field found = find(i);
-      if (found != null) {
-        return found;
-      }
-    }
-    return find(c.getSuperclass());
+    // Resolving would link a class that has not run, and that may load others.
+    ResolvedMember field =
+        (named == null || Memory.U.shouldBeInitialized(named))
+            ? null
+            : ResolvedMember.field(named, name, type);
+    return field != null && (field.modifiers() & (Modifier.FINAL | Modifier.VOLATILE)) == 0;
   }
 }

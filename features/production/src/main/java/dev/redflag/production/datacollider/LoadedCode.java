@@ -1,5 +1,6 @@
 package dev.redflag.production.datacollider;
 
+import dev.redflag.agent.context.CodeLocation;
 import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
@@ -8,6 +9,7 @@ import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.WeakReference;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -131,7 +133,7 @@ final class LoadedCode {
     }
   }
 
-  private boolean isChecked(Class<?> c) {
+  boolean isChecked(Class<?> c) {
     return !CodeOrigin.isJdk(c.getName().replace('.', '/'), c.getModule(), c.getClassLoader())
         && scope.of(c.getName()) == Scope.Verdict.WHOLE
         && !OtherAgents.own(c)
@@ -299,10 +301,23 @@ final class LoadedCode {
             .anyMatch(m -> m.name.equals(frame.getMethodName()) && loop.test(m));
   }
 
-  /** Returns the code of a class, or null if its loader does not provide it. */
+  /** Returns the code of a class, or null if only a class loader of the program could find it. */
   static ClassNode parse(Class<?> c) {
-    return new ClassFiles.OfLoader(c.getClassLoader())
-        .parse(c.getName().replace('.', '/'), ClassReader.SKIP_DEBUG);
+    ClassFiles files = new ClassFiles.OfLoader(c.getClassLoader());
+    for (ClassLoader at = c.getClassLoader(); at != null; at = at.getParent()) {
+      if (CodeOrigin.isProgram(at.getClass())) {
+        Path root = CodeLocation.among(c.getProtectionDomain(), List.of()).path();
+        files = root == null ? path -> null : new ClassFiles.OfRoot(root.toFile());
+      }
+    }
+    return files.parse(c.getName().replace('.', '/'), ClassReader.SKIP_DEBUG);
+  }
+
+  /** Returns true if the code of a class calls a method whose name is accepted. */
+  static boolean calls(Class<?> c, Predicate<String> method) {
+    ConstantPool pool = SharedSecrets.getJavaLangAccess().getConstantPool(c);
+    return references(pool, MEMBERS).stream()
+        .anyMatch(i -> method.test(pool.getMemberRefInfoAt(i)[1]));
   }
 
   /** A class that is not initialized has not run, and may be one that the JVM cannot link. */

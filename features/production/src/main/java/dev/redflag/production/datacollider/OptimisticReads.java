@@ -24,6 +24,9 @@ import org.objectweb.asm.tree.MethodNode;
 @NullMarked
 final class OptimisticReads implements ConflictExcuse {
 
+  /** Stands for all methods of a class that begins such a read, but whose file cannot be read. */
+  private static final String ANY = "*";
+
   private final Instrumentation instrumentation;
 
   /** By class, the names of its methods that begin an optimistic read. */
@@ -53,18 +56,24 @@ final class OptimisticReads implements ConflictExcuse {
         methods.put(c.getName(), methodsOf(c));
       }
     }
-    return frames.stream()
-        .anyMatch(
-            frame ->
-                methods
-                    .getOrDefault(frame.getClassName(), Set.of())
-                    .contains(frame.getMethodName()));
+    return frames.stream().anyMatch(this::beginsRead);
+  }
+
+  private boolean beginsRead(StackTraceElement frame) {
+    Set<String> ofClass = methods.getOrDefault(frame.getClassName(), Set.of());
+    return ofClass.contains(frame.getMethodName()) || ofClass.contains(ANY);
   }
 
   private static Set<String> methodsOf(Class<?> c) {
+    if (!LoadedCode.calls(c, name -> name.endsWith("OptimisticRead"))) {
+      return Set.of();
+    }
     ClassNode code = LoadedCode.parse(c);
+    if (code == null) {
+      return Set.of(ANY);
+    }
     Set<String> found = new HashSet<>();
-    for (MethodNode method : code == null ? List.<MethodNode>of() : code.methods) {
+    for (MethodNode method : code.methods) {
       for (AbstractInsnNode insn : method.instructions) {
         if (insn instanceof MethodInsnNode call && call.name.endsWith("OptimisticRead")) {
           found.add(method.name);

@@ -1,6 +1,5 @@
 package dev.redflag.production.racechaser;
 
-import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
@@ -37,7 +36,7 @@ public record RaceChaserMode(Options options) implements AgentMode {
                   context.coverage(),
                   instrumentation,
                   RunNotices::nothingChecked);
-          OwnThread.start(ProbeDetectors.THREAD_NAME, chase);
+          ProbeDetectors.startThread(chase);
           return chase::complain;
         });
   }

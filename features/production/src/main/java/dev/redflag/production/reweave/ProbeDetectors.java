@@ -1,9 +1,11 @@
 package dev.redflag.production.reweave;
 
+import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.production.runtime.sampling.SiteProbe;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.thread.Threads;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,6 +16,16 @@ public final class ProbeDetectors {
   public static final String THREAD_NAME = "Redflag reweaver";
 
   private ProbeDetectors() {}
+
+  /** Starts the thread that adds and removes the probes. No security manager applies to it. */
+  public static void startThread(Runnable work) {
+    OwnThread.start(
+        THREAD_NAME,
+        () -> {
+          Threads.current().enterRuntime();
+          work.run();
+        });
+  }
 
   /** Installs the detector and its probe, and initializes their classes. */
   public static void install(Detector detector, SiteProbe probe) throws IOException {

@@ -5,10 +5,13 @@ import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.instrument.sampling.SiteWeaver;
+import dev.redflag.production.runtime.sampling.Sandbox;
+import dev.redflag.runtime.thread.ThreadState;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.lang.ref.SoftReference;
+import java.redflag.SiteHook;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /**
  * Arms and disarms sites of a program that runs: has the JVM retransform their classes, several in
@@ -58,6 +62,9 @@ public final class Reweaver implements ClassFileTransformer {
 
   /** How often {@link #reweaveSome} was asked. */
   private int turn;
+
+  /** The classes that {@link #announcePreloaded} is changing. */
+  private volatile Set<Class<?>> preloaded = Set.of();
 
   private volatile boolean detached;
 
@@ -96,6 +103,28 @@ public final class Reweaver implements ClassFileTransformer {
       Class<?> redefined,
       ProtectionDomain domain,
       byte[] bytes) {
+    if (redefined == null && (loader == null || loader instanceof AgentLoader) && !concerns(name)) {
+      return null;
+    }
+    ThreadState restricted = Sandbox.restrictedThread();
+    try {
+      if (restricted != null) {
+        restricted.enterRuntime();
+      }
+      return weave(module, loader, name, redefined, bytes);
+    } finally {
+      if (restricted != null) {
+        restricted.inRuntime = false;
+      }
+    }
+  }
+
+  private boolean concerns(String name) {
+    return !detached && name != null && selector.concerns(name);
+  }
+
+  private byte[] weave(
+      Module module, ClassLoader loader, String name, Class<?> redefined, byte[] bytes) {
     if (detached && redefined != null) {
       synchronized (restored) {
         restored.add(redefined);
@@ -103,11 +132,11 @@ public final class Reweaver implements ClassFileTransformer {
     }
     if (!detached
         && name != null
-        && redefined == null
+        && (redefined == null || preloaded.contains(redefined))
         && !(loader instanceof AgentLoader)
         && !CodeOrigin.isJdk(name, module, loader)
         && !selector.concerns(name)) {
-      return OtherAgents.own(loader) ? null : announce(name, bytes);
+      return OtherAgents.own(loader) ? null : announce(loader, name, bytes);
     }
     if (detached || name == null || !selector.concerns(name)) {
       if (redefined != null) {
@@ -121,7 +150,7 @@ public final class Reweaver implements ClassFileTransformer {
         selector.ofJdk(name.replace('/', '.'));
         return null;
       }
-      byte[] result = woven(name, bytes);
+      byte[] result = linked(loader, woven(name, bytes));
       if (redefined != null) {
         keep(redefined, result != null);
       }
@@ -161,10 +190,25 @@ public final class Reweaver implements ClassFileTransformer {
     return result;
   }
 
-  private byte[] announce(String name, byte[] bytes) {
+  /**
+   * The JVM asks a loader once for the class of the hooks. If the first hook did that, a loader
+   * that has been closed meanwhile would throw into the program.
+   */
+  private static byte[] linked(ClassLoader loader, byte[] withHooks) {
+    if (withHooks != null && CodeOrigin.isProgram(loader.getClass())) {
+      try {
+        Class.forName(SiteHook.class.getName(), false, loader);
+      } catch (ClassNotFoundException | LinkageError e) {
+        throw new IllegalStateException("its loader does not find Redflag's hooks", e);
+      }
+    }
+    return withHooks;
+  }
+
+  private byte[] announce(ClassLoader loader, String name, byte[] bytes) {
     long start = System.nanoTime();
     try {
-      return selector.loads(name.replace('/', '.'), bytes);
+      return linked(loader, selector.loads(name.replace('/', '.'), bytes));
     } catch (RuntimeException unreadable) {
       failed(name, "it could not be instrumented: " + unreadable);
       return null;
@@ -229,6 +273,25 @@ public final class Reweaver implements ClassFileTransformer {
         .values()
         .forEach(all -> leftOut.add(all.stream().filter(c -> !some.contains(c)).count()));
     return some.isEmpty() ? 0 : batch(new ArrayList<>(some));
+  }
+
+  /**
+   * Treats classes that were loaded before the agent, as from an AOT cache, as if they loaded now.
+   */
+  public synchronized void announcePreloaded(Predicate<Class<?>> wanted) {
+    List<Class<?>> classes = new ArrayList<>();
+    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+      if (!c.isArray() && CodeOrigin.isProgram(c) && wanted.test(c)) {
+        classes.add(c);
+      }
+    }
+    if (!classes.isEmpty()) {
+      preloaded = new HashSet<>(classes);
+      long before = changing;
+      batch(classes);
+      changing = before; // Like the loading of classes, this is outside the budget.
+      preloaded = Set.of();
+    }
   }
 
   private List<Class<?>> loaded(Collection<String> names) {

@@ -8,12 +8,14 @@ import dev.redflag.production.runtime.sampling.HeldLocks;
 import dev.redflag.production.runtime.sampling.PauseEngine;
 import dev.redflag.production.runtime.sampling.Place;
 import dev.redflag.production.runtime.sampling.RetiredSites;
+import dev.redflag.production.runtime.sampling.Sandbox;
 import dev.redflag.production.runtime.sampling.WaitBudget;
 import dev.redflag.production.runtime.sampling.WaitingAccess;
 import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.pause.ThreadMethods;
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.thread.ThreadState;
 import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 
@@ -324,7 +326,12 @@ public final class Collider extends PauseEngine {
       return;
     }
     boolean[] isBusy = null;
+    ThreadState restricted = null;
     try {
+      restricted = Sandbox.restrictedThread();
+      if (restricted != null) {
+        restricted.enterRuntime();
+      }
       isBusy = enter();
       if (isBusy != null && watcher != null) {
         passWatched(watcher, base, index, bits, value);
@@ -334,6 +341,9 @@ public final class Collider extends PauseEngine {
     } catch (Throwable error) {
       Faults.caught("a sampled access", error);
     } finally {
+      if (restricted != null) {
+        restricted.inRuntime = false;
+      }
       if (isBusy != null) {
         isBusy[0] = false;
       }

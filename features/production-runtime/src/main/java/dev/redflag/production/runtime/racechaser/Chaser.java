@@ -5,12 +5,14 @@ import dev.redflag.production.runtime.sampling.Clock;
 import dev.redflag.production.runtime.sampling.HeldLocks;
 import dev.redflag.production.runtime.sampling.PauseEngine;
 import dev.redflag.production.runtime.sampling.Place;
+import dev.redflag.production.runtime.sampling.Sandbox;
 import dev.redflag.production.runtime.sampling.WaitBudget;
 import dev.redflag.production.runtime.sampling.WaitingAccess;
 import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.pause.ThreadMethods;
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 
 /**
@@ -434,7 +436,12 @@ public final class Chaser extends PauseEngine {
   private void decide(ChaserThread t, int number, Object base, int index, long bits, Object value) {
     ArmedSite site = sites[number];
     t.busy = true;
+    ThreadState restricted = null;
     try {
+      restricted = Sandbox.restrictedThread();
+      if (restricted != null) {
+        restricted.enterRuntime();
+      }
       double affordable = budget.probability(clock.nanos());
       if (affordable == 0) {
         close();
@@ -459,6 +466,9 @@ public final class Chaser extends PauseEngine {
     } catch (Throwable error) {
       Faults.caught("a wait", error);
     } finally {
+      if (restricted != null) {
+        restricted.inRuntime = false;
+      }
       t.busy = false;
     }
   }
@@ -488,7 +498,12 @@ public final class Chaser extends PauseEngine {
       return;
     }
     t.busy = true;
+    ThreadState restricted = null;
     try {
+      restricted = Sandbox.restrictedThread();
+      if (restricted != null) {
+        restricted.enterRuntime();
+      }
       checks++;
       Place place = site.place(base, index);
       if (place != null) {
@@ -497,6 +512,9 @@ public final class Chaser extends PauseEngine {
     } catch (Throwable error) {
       Faults.caught("a check", error);
     } finally {
+      if (restricted != null) {
+        restricted.inRuntime = false;
+      }
       t.busy = false;
     }
   }

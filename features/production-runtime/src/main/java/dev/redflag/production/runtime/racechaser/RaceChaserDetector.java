@@ -2,8 +2,10 @@ package dev.redflag.production.runtime.racechaser;
 
 import dev.redflag.detectors.ProductionNames;
 import dev.redflag.production.runtime.sampling.HeldLocks;
+import dev.redflag.production.runtime.sampling.Overrides;
 import dev.redflag.production.runtime.sampling.SystemClock;
 import dev.redflag.runtime.detector.EventlessDetector;
+import java.lang.reflect.Method;
 
 /**
  * The chaser as the detector of a JVM: for its name and its counters. It gets no events, since
@@ -23,6 +25,11 @@ public final class RaceChaserDetector extends EventlessDetector {
   /** What the hooks call. */
   public Chaser chaser() {
     return chaser;
+  }
+
+  @Override
+  public Method[] methodsOf(Class<?> type) {
+    return Overrides.of(type);
   }
 
   @Override

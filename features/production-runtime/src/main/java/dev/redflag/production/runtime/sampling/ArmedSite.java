@@ -1,6 +1,7 @@
 package dev.redflag.production.runtime.sampling;
 
 import dev.redflag.runtime.jdk.objects.StateTable;
+import dev.redflag.runtime.jdk.objects.effects.CallEffect;
 import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
@@ -8,8 +9,9 @@ import dev.redflag.runtime.memory.DeclaredFields;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
 import java.lang.ref.WeakReference;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 
 /** A site with a hook, which finds out what location an access there is to. */
@@ -25,6 +27,7 @@ public final class ArmedSite {
 
   private final boolean element;
   private final boolean superCall;
+  private final boolean runsStream;
 
   /** For a call, its number in the table of JDK states, once it has executed. */
   private int method;
@@ -77,6 +80,7 @@ public final class ArmedSite {
     this.number = number;
     this.write = write;
     this.element = site.field() == null;
+    this.runsStream = !element && site.fieldOwner().startsWith("java.util.stream.");
   }
 
   /** Returns true if the hook that passes this index stands before a call. */
@@ -98,13 +102,13 @@ public final class ArmedSite {
     if (isCall(index)) {
       if (index != CallPlaces.INDEX) {
         return CallPlaces.ofArgument(base, index);
+      } else if (runsStream) {
+        return CallPlaces.ofStream(base);
       } else if (method == 0) {
         method = StateTable.numberOf(site.field(), site.descriptor());
       }
       StateEffect effect =
-          superCall
-              ? SiteEffects.effect(base, method | StateTable.EXACT, number)
-              : ClassEffects.effectOn(base, method);
+          superCall ? effectOfSuperCall(base) : ClassEffects.effectOn(base, method);
       return CallPlaces.of(base, method, effect);
     }
     if (element) {
@@ -150,62 +154,47 @@ public final class ArmedSite {
     return safe;
   }
 
+  /** In a {@link Sandbox}, the thread is inside the runtime, where no call resolves. */
+  private StateEffect effectOfSuperCall(Object base) {
+    CallEffect known = SiteEffects.cached(base, method | StateTable.EXACT, number);
+    if (known != null) {
+      return known.effect();
+    }
+    ThreadState t = Threads.current();
+    boolean outer = t.inRuntime;
+    t.inRuntime = false;
+    try {
+      return SiteEffects.find(t, base, method | StateTable.EXACT, number).effect();
+    } finally {
+      t.inRuntime = outer;
+    }
+  }
+
   private Bound bindInstance(Object base) {
     Class<?> named = DeclaredFields.ownerNamed(base.getClass(), site.fieldOwner());
     return named == null ? unknown(base.getClass()) : bind(named);
   }
 
   private Bound bind(Class<?> named) {
-    Field field = resolve(named);
-    return field == null ? unknown(named) : bound(named, field);
-  }
-
-  /** In a class, its superinterfaces, its superclass (JVMS 5.4.3.2). */
-  private Field resolve(Class<?> c) {
-    Field found = declared(c);
-    Class<?>[] interfaces = c.getInterfaces();
-    for (int i = 0; found == null && site.isStatic() && i < interfaces.length; i++) {
-      found = resolve(interfaces[i]);
-    }
-    Class<?> above = c.getSuperclass();
-    return found != null || above == null ? found : resolve(above);
-  }
-
-  private Field declared(Class<?> c) {
-    Field[] fields;
-    try {
-      fields = c.getDeclaredFields();
-    } catch (LinkageError e) {
-      return null; // the type of one of them is missing
-    }
-    for (Field f : fields) {
-      if (f.getName().equals(site.field())
-          && Modifier.isStatic(f.getModifiers()) == site.isStatic()
-          && f.getType().descriptorString().equals(site.descriptor())) {
-        return f;
-      }
-    }
-    return null;
+    ResolvedMember field = ResolvedMember.field(named, site.field(), site.descriptor());
+    return (field == null || Modifier.isStatic(field.modifiers()) != site.isStatic())
+        ? unknown(named)
+        : bound(named, field);
   }
 
   private static Bound unknown(Class<?> named) {
     return new Bound(named, named, null, -1, null, "its field cannot be found");
   }
 
-  private static Bound bound(Class<?> named, Field f) {
-    int modifiers = f.getModifiers();
-    String variable = f.getDeclaringClass().getName().concat(".").concat(f.getName());
+  private Bound bound(Class<?> named, ResolvedMember field) {
+    int modifiers = field.modifiers();
+    Class<?> declaring = field.declaringClass();
+    String variable = declaring.getName().concat(".").concat(site.field());
     String safe =
         Modifier.isVolatile(modifiers)
             ? variable.concat(" is volatile")
             : Modifier.isFinal(modifiers) ? variable.concat(" is final") : null;
-    boolean isStatic = Modifier.isStatic(modifiers);
     return new Bound(
-        named,
-        f.getDeclaringClass(),
-        isStatic ? Memory.U.staticFieldBase(f) : null,
-        isStatic ? Memory.U.staticFieldOffset(f) : Memory.U.objectFieldOffset(f),
-        variable,
-        safe);
+        named, declaring, site.isStatic() ? declaring : null, field.offset(), variable, safe);
   }
 }

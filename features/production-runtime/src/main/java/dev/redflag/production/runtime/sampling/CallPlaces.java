@@ -6,8 +6,10 @@ import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
+import dev.redflag.runtime.jdk.objects.effects.ClassTraits;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateOwners;
+import dev.redflag.runtime.jdk.objects.locations.StreamSources;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -68,7 +70,8 @@ public final class CallPlaces {
   static @Nullable Place of(Object receiver, int method, StateEffect effect) {
     StateAccess access = effect.access();
     if (effect.kind() == StateKind.ITERATOR && method == StateTable.NEXT) {
-      return traversed(effect.field() < 0 ? null : effect.target(receiver));
+      boolean reads = effect.field() >= 0 && !ClassTraits.traversesCopy(receiver);
+      return traversed(reads ? effect.target(receiver) : null);
     }
     if (effect.kind() != StateKind.OWNER
         || access == null
@@ -88,6 +91,15 @@ public final class CallPlaces {
     Effect does =
         !(access.write() || reorders) ? Effect.READS : always ? Effect.WRITES : Effect.MAY_WRITE;
     return new Place(StateOwners.of(receiver), effect.reported(), does);
+  }
+
+  /**
+   * Returns the place that the terminal operation of a stream reads, if that is a JDK collection.
+   */
+  static @Nullable Place ofStream(Object stream) {
+    Object spliterator = StreamSources.spliterator(stream);
+    Object source = spliterator == null ? null : StreamSources.source(spliterator);
+    return source instanceof Collection || source instanceof Map ? traversed(source) : null;
   }
 
   /** Returns true if the methods of an object read their arguments before they take any lock. */

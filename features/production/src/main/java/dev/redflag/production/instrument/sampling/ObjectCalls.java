@@ -3,6 +3,7 @@ package dev.redflag.production.instrument.sampling;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.instrument.config.StateMethods;
 import dev.redflag.instrument.flow.Operands;
+import dev.redflag.instrument.flow.StreamUse;
 import dev.redflag.instrument.jdk.JdkStates;
 import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.production.runtime.sampling.CallPlaces;
@@ -45,7 +46,7 @@ public final class ObjectCalls {
 
   /** Returns true for a call or a string concatenation that may access such an object. */
   static boolean isSampled(AbstractInsnNode insn) {
-    return (insn instanceof MethodInsnNode call && WatchableCalls.isWatchable(call))
+    return (insn instanceof MethodInsnNode call && isWatchable(call))
         || argumentsRead(insn) != null;
   }
 
@@ -53,11 +54,20 @@ public final class ObjectCalls {
   static boolean mayAccessCollection(AbstractInsnNode insn) {
     boolean onReceiver =
         insn instanceof MethodInsnNode call
-            && WatchableCalls.isWatchable(call)
+            && isWatchable(call)
             && (call.owner.endsWith("Iterator")
                 ? call.name.equals("next")
-                : Table.STATES.number(call.owner, call.name, call.desc) != 0);
+                : (runsStream(call) || Table.STATES.number(call.owner, call.name, call.desc) != 0));
     return onReceiver || argumentsRead(insn) != null;
+  }
+
+  /** A stream binds late, so its terminal operation stands for the call that has made it. */
+  private static boolean isWatchable(MethodInsnNode call) {
+    return runsStream(call) || (WatchableCalls.isWatchable(call) && !StreamUse.makes(call));
+  }
+
+  private static boolean runsStream(MethodInsnNode call) {
+    return call.getOpcode() == Opcodes.INVOKEINTERFACE && StreamUse.runs(call.owner, call.name);
   }
 
   /** Returns the call that names the site of a call or a concatenation. */
@@ -121,7 +131,7 @@ public final class ObjectCalls {
     prepare();
     MethodInsnNode call = named(insn);
     List<AbstractInsnNode> code = new ArrayList<>();
-    if (WatchableCalls.isWatchable(call)) {
+    if (isWatchable(call)) {
       code.add(new InsnNode(Opcodes.DUP)); // receiver receiver
       addCall(code, "read", READ, CallPlaces.INDEX, number);
     }

@@ -44,7 +44,8 @@ final class TraversalWeaver {
       return false;
     }
     boolean reads = streams.endsShort(insn) || streams.ends(insn);
-    boolean isFollowed = !insn.name.equals("iterator") && ThrowingCallWeaver.canGuard(body, insn);
+    boolean isFollowed =
+        StreamUse.runs(insn.owner, insn.name) && ThrowingCallWeaver.canGuard(body, insn);
     int site = (reads || isFollowed) ? body.site(insn.owner, insn.name, insn.desc) : 0;
     if (site == 0) {
       return true;

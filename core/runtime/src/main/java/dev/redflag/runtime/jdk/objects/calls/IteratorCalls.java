@@ -4,6 +4,7 @@ import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
+import dev.redflag.runtime.jdk.objects.effects.ClassTraits;
 import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
@@ -23,11 +24,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class IteratorCalls {
-  private static final Class<?> REGULAR_ENUM_SET_ITERATOR =
-      Memory.jdkClass("java.util.RegularEnumSet$EnumSetIterator");
-  private static final Class<?> JUMBO_ENUM_SET_ITERATOR =
-      Memory.jdkClass("java.util.JumboEnumSet$EnumSetIterator");
-
   private IteratorCalls() {}
 
   /** Checks the accesses that are known before the call. */
@@ -99,7 +95,7 @@ final class IteratorCalls {
       ThreadState t, Object iterator, StateEffect effect, String method, int site) {
     Object traversed = effect.target(iterator);
     if (ProgramOverrides.iteratorRunsProgram(iterator, traversed, method)
-        || (traversesCopy(iterator) && !method.equals("remove"))) {
+        || (ClassTraits.traversesCopy(iterator) && !method.equals("remove"))) {
       return;
     }
     int next = effect.first() < 0 ? 0 : Memory.U.getInt(iterator, effect.first());
@@ -122,11 +118,5 @@ final class IteratorCalls {
       }
       default -> Views.accessTargetStructure(t, traversed, false, site);
     }
-  }
-
-  /** Returns true if the iterator copied the elements when it was created. */
-  private static boolean traversesCopy(Object iterator) {
-    Class<?> c = iterator.getClass();
-    return c == REGULAR_ENUM_SET_ITERATOR || c == JUMBO_ENUM_SET_ITERATOR;
   }
 }

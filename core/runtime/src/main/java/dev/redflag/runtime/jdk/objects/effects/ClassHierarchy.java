@@ -1,5 +1,7 @@
 package dev.redflag.runtime.jdk.objects.effects;
 
+import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.jdk.objects.StateClass;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.memory.DeclaredFields;
@@ -70,7 +72,7 @@ public final class ClassHierarchy {
   /** Returns the method as the class itself declares it. A bridge method is the last choice. */
   public static @Nullable Method declared(Class<?> c, StateTable.Method method) {
     Method bridge = null;
-    for (Method m : c.getDeclaredMethods()) {
+    for (Method m : methodsOf(c)) {
       if (m.getName().equals(method.declaredName()) && parameters(m).equals(method.parameters())) {
         if (!m.isBridge()) {
           return m;
@@ -79,6 +81,12 @@ public final class ClassHierarchy {
       }
     }
     return bridge;
+  }
+
+  /** Returns the methods that a class itself declares. */
+  static Method[] methodsOf(Class<?> c) {
+    Detector detector = Detectors.installed();
+    return (detector == null || isJdk(c)) ? c.getDeclaredMethods() : detector.methodsOf(c);
   }
 
   /** Returns the parameter part of a method's descriptor, without parentheses. */

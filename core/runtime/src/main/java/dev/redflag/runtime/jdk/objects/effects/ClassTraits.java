@@ -60,6 +60,10 @@ public final class ClassTraits {
           "java.util.LinkedHashSet$1ReverseLinkedHashSetView",
           "java.util.LinkedList$ReverseOrderLinkedListView");
 
+  private static final Class<?> REGULAR_ENUM_SET_ITERATOR =
+      Memory.jdkClass("java.util.RegularEnumSet$EnumSetIterator");
+  private static final Class<?> JUMBO_ENUM_SET_ITERATOR =
+      Memory.jdkClass("java.util.JumboEnumSet$EnumSetIterator");
   private static final Class<?> HASH_MAP = Memory.jdkClass("java.util.HashMap");
   private static final Class<?> TREE_MAP = Memory.jdkClass("java.util.TreeMap");
   private static final Class<?> ENUM_MAP = Memory.jdkClass("java.util.EnumMap");
@@ -128,6 +132,12 @@ public final class ClassTraits {
     return format
         ? o.getClass() == argument.getClass()
         : comparedClass == null || comparedClass.isInstance(argument);
+  }
+
+  /** Returns true if an iterator copied the elements when it was created. */
+  public static boolean traversesCopy(Object iterator) {
+    Class<?> c = iterator.getClass();
+    return c == REGULAR_ENUM_SET_ITERATOR || c == JUMBO_ENUM_SET_ITERATOR;
   }
 
   /** Returns true if each value of such a map is a location. {@code MapPlaces} finds the values. */

@@ -121,7 +121,7 @@ final class EffectResolver {
   private static boolean overridesAccessor(Class<?> from, boolean write) {
     try {
       for (Class<?> k = from; k != null && !ClassHierarchy.isJdk(k); k = k.getSuperclass()) {
-        for (Method m : k.getDeclaredMethods()) {
+        for (Method m : ClassHierarchy.methodsOf(k)) {
           if (READERS.contains(m.getName()) || (write && WRITERS.contains(m.getName()))) {
             return true;
           }

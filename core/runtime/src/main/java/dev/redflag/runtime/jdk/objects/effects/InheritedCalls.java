@@ -232,7 +232,7 @@ public final class InheritedCalls {
       called = CALLED.get(name);
     }
     for (Class<?> k = from; !ClassHierarchy.isJdk(k); k = k.getSuperclass()) {
-      for (Method m : k.getDeclaredMethods()) {
+      for (Method m : ClassHierarchy.methodsOf(k)) {
         boolean named =
             called != null
                 ? called.contains(m.getName())
@@ -317,7 +317,7 @@ public final class InheritedCalls {
   private static boolean mayCall(Class<?> shown, Set<String> called, int access) {
     try {
       for (Class<?> k = shown; !ClassHierarchy.isJdk(k); k = k.getSuperclass()) {
-        for (Method m : k.getDeclaredMethods()) {
+        for (Method m : ClassHierarchy.methodsOf(k)) {
           boolean named = called == null ? overrides(m, null) : called.contains(m.getName());
           if (named && (m.getModifiers() & access) != 0 && !Modifier.isStatic(m.getModifiers())) {
             return true;
