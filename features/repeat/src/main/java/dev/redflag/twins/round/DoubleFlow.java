@@ -65,6 +65,8 @@ final class DoubleFlow {
 
   private static final Pattern MOCK_FACTORIES =
       Pattern.compile("(mock|spy)k?(\\$default)?|(create\\w*|nice|strict)Mock|newProxyInstance");
+  private static final Pattern FACTORIES =
+      Pattern.compile("(create|new|build)((?!Or[A-Z])[A-Z]\\w*)?|builder|\\w*(to|new)Builder");
   private static final Pattern MOCK_MARKS =
       Pattern.compile(".*[/$](Inject)?(Mock|Spy)(ito(Spy)?)?(Bean|K)?;");
   private static final Pattern FAKE_NAMES =
@@ -509,7 +511,18 @@ final class DoubleFlow {
           note(method, wayOf(name + method.desc, values), stores && !isStatic && isSetter(method));
         }
       }
-      return callee == null ? usual : callee.result;
+      return callee == null ? resultOfUnread(method, kinds, usual) : callee.result;
+    }
+
+    /** Without its code, the name and the type of a method must show where its result is from. */
+    private int resultOfUnread(MethodInsnNode method, List<Integer> kinds, int usual) {
+      boolean isFluent =
+          method.getOpcode() != Opcodes.INVOKESTATIC
+              && method.desc.endsWith(")L" + method.owner + ';');
+      if (FACTORIES.matcher(method.name).matches() && !method.name.contains("If")) {
+        return FRESH | AROUND_SHARED | (usual & MOCKED);
+      }
+      return (isFluent && method.owner.endsWith("Builder")) ? kinds.get(0) : usual;
     }
 
     /** A coroutine builder runs its block, and passes on the result. It keeps no double. */

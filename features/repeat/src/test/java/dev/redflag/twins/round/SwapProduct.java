@@ -3,6 +3,7 @@ package dev.redflag.twins.round;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.ServiceLoader;
 
 /** The main code of {@link SwapSamples}. */
 final class SwapProduct {
@@ -25,6 +26,56 @@ final class SwapProduct {
     void swap(Mailer mailer) {
       shop.setMailer(mailer);
     }
+  }
+
+  interface PlugIn {
+    Builder create();
+
+    Builder current();
+
+    Builder getOrCreate();
+
+    FluentBuilder newBuilder();
+  }
+
+  interface FluentBuilder {
+    FluentBuilder named(String name);
+
+    FluentBuilder setMailer(Mailer mailer);
+  }
+
+  static final class Builder {
+    Mailer mailer;
+
+    Builder mailer(Mailer value) {
+      mailer = value;
+      return this;
+    }
+  }
+
+  static PlugIn plugIn;
+
+  static Builder builder() {
+    for (PlugIn found : ServiceLoader.load(PlugIn.class)) {
+      return found.create();
+    }
+    return new Builder();
+  }
+
+  static Builder currentBuilder() {
+    return plugIn == null ? new Builder() : plugIn.current();
+  }
+
+  static Builder deepBuilder() {
+    return middleBuilder();
+  }
+
+  private static Builder middleBuilder() {
+    return newBuilder();
+  }
+
+  private static Builder newBuilder() {
+    return new Builder();
   }
 
   static final Mailer REAL = () -> {};

@@ -174,6 +174,26 @@ final class SwapSamples {
     SwapProduct.create().setMailer(mock);
   }
 
+  void builderOfPlugIn() {
+    SwapProduct.builder().mailer(new Silent());
+  }
+
+  void fluentInterface() {
+    SwapProduct.plugIn.newBuilder().named("a").setMailer(mock);
+  }
+
+  void builderOfNestedFactories() {
+    SwapProduct.deepBuilder().mailer(mock);
+  }
+
+  void builderThatMayBeShared() {
+    SwapProduct.currentBuilder().mailer(mock);
+  }
+
+  void builderThatMayBeCached() {
+    SwapProduct.plugIn.getOrCreate().mailer(mock);
+  }
+
   void plainArgument() {
     bean.orderWith(mock);
   }

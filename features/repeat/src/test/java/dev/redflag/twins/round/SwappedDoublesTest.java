@@ -38,6 +38,8 @@ class SwappedDoublesTest {
         "methodReference",
         "throughNewObject",
         "delegateOfTest",
+        "builderThatMayBeShared",
+        "builderThatMayBeCached",
         "fakeInTheSameFile"
       })
   void runsOnce(String test) {
@@ -52,6 +54,9 @@ class SwappedDoublesTest {
         "setterOfOwnObject",
         "setterOfFixture",
         "setterOfBuiltObject",
+        "builderOfPlugIn",
+        "fluentInterface",
+        "builderOfNestedFactories",
         "plainArgument",
         "realObject",
         "newRealObject",
