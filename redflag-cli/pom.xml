@@ -100,6 +100,14 @@
                 <artifactItem><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><outputDirectory>${frameworks}/h2</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.3</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.5</version><outputDirectory>${frameworks}/queues</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.2.2.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.1.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>2.8</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>2.8</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-narayana</artifactId><version>2.8</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
                 <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.20.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>opentelemetry.jar</destFileName></artifactItem>
                 <artifactItem><groupId>co.elastic.apm</groupId><artifactId>elastic-apm-agent</artifactId><version>1.55.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>elastic.jar</destFileName></artifactItem>
                 <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.13</version><classifier>runtime</classifier><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>jacoco.jar</destFileName></artifactItem>

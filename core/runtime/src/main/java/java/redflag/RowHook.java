@@ -53,6 +53,29 @@ public final class RowHook {
     }
   }
 
+  /** See {@link RowEvents#beforeUse}. */
+  public static @Nullable Object beforeUse(
+      @Nullable Object target, String method, @Nullable Object user) {
+    RowEvents to = events;
+    return to == null ? target : to.beforeUse(target, method, user);
+  }
+
+  /** See {@link RowEvents#beforeStore}. */
+  public static void beforeStore(@Nullable Object holder, String field) {
+    RowEvents to = events;
+    if (to != null && holder != null) {
+      to.beforeStore(holder, field);
+    }
+  }
+
+  /** See {@link RowEvents#beforeCaching}. */
+  public static void beforeCaching(@Nullable Object cache, @Nullable Object key) {
+    RowEvents to = events;
+    if (to != null && cache != null && key != null) {
+      to.beforeCaching(cache, key);
+    }
+  }
+
   /** See {@link RowEvents#intercept}. */
   public static @Nullable Object intercept(
       Object receiver, String signature, @Nullable Object[] arguments) throws Exception {

@@ -3,12 +3,34 @@ package dev.redflag.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rehearses resources of JAX-RS, for whose requests a filter opens a session of JPA. */
+/** Rehearses resources of JAX-RS, with a session of JPA from a filter, or with JTA on Quarkus. */
 @Tag("full")
 class ResourceRowsIT {
+  @Test
+  void quarkusRestWithJtaAndTheUserOfTheRequest() throws Exception {
+    String log =
+        Maven.run(
+                Maven.withPlugin("feeds"),
+                "verify",
+                "-Dredflag.rows",
+                "-Dredflag.failTests=false",
+                "-DargLine=-XX:TieredStopAtLevel=1")
+            .failed();
+
+    assertThat(log)
+        .contains(
+            "Tests run: 4, Failures: 0, Errors: 0, Skipped: 0",
+            "com.acme.FeedResource.racySubscribe on the table subscription: extra-row",
+            "com.acme.Subscriptions.racyAdd on the table subscription: extra-row",
+            "com.acme.Subscriptions.racyRename on the table subscription: lost-update",
+            "rehearsed 4 writing methods.")
+        .doesNotContain("subscribeUnderLock on the table", "_Subclass.racy", "_ClientProxy.racy");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"jersey", "resteasy"})
   void eachCallHasItsOwnSessionAndLeavesTheResponseAlone(String framework) throws Exception {

@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import dev.redflag.testkit.mariadb.MariaDbServer;
 import dev.redflag.testkit.postgres.PostgresServer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,31 @@ class SpringRowsIT {
   void onMariaDb(@TempDir Path directory) throws Exception {
     try (MariaDbServer server = MariaDbServer.start(directory)) {
       assertFindsExactlyTheRacyMethods(server.url(), MariaDbServer.USER);
+    }
+  }
+
+  @Test
+  void cachesKeepNoRehearsedValueAndNoAnnotationHidesAWriter() throws Exception {
+    String log =
+        Maven.run(
+                Maven.withPlugin("cached"),
+                "verify",
+                "-Dredflag.rows",
+                "-Dredflag.failTests=false",
+                "-DargLine=-XX:TieredStopAtLevel=1")
+            .failed();
+
+    assertThat(log)
+        .contains("Tests run: 5, Failures: 0, Errors: 0, Skipped: 0")
+        .doesNotContain("keeps rows in a cache");
+    for (String method :
+        List.of(
+            "likeInSecondLevel",
+            "likeWithCachePut",
+            "likeWithCaffeine",
+            "change",
+            "likeWhileReadOnly")) {
+      assertThat(log).contains("com.acme.Clubs." + method + " on the table club: lost-update");
     }
   }
 

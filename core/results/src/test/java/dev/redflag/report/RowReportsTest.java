@@ -91,7 +91,7 @@ class RowReportsTest {
         .isEqualTo(
             """
             Redflag: rehearsed 2 writing methods. Skipped, because they failed after a rehearsal: \
-            DeskTest#counts. Not rehearsed, because it truncates: Desk.wipe.
+            DeskTest#counts. Not checked, because it truncates: Desk.wipe.
             Redflag: of the findings, 1 suspected does not fail the run.
             Redflag: 2 findings in 1 JVM
             """);

@@ -52,6 +52,14 @@ final class Attempts {
     return byExtent.containsKey(List.of(method, extent));
   }
 
+  /** Returns true if a method was rehearsed, but no rehearsal has written. */
+  synchronized boolean hasOnlyRead(String method) {
+    return byVariant.containsKey(method)
+        && !includes(method, Rehearsal.Extent.COMPLETE)
+        && !includes(method, Rehearsal.Extent.PARTIAL)
+        && !includes(method, Rehearsal.Extent.WITHOUT_CHECK);
+  }
+
   /** Returns true if a rehearsal of any method has written, and has left nothing out. */
   synchronized boolean hasCoveredWriter() {
     return hasCoveredWriter;

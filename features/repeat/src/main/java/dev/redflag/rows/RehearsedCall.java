@@ -14,6 +14,7 @@ import dev.redflag.rows.jdbc.Loan;
 import dev.redflag.rows.jdbc.Race;
 import dev.redflag.rows.jdbc.Rehearsal;
 import dev.redflag.rows.jdbc.TestTransaction;
+import dev.redflag.rows.memory.RehearsedMemory;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.twins.roots.Roots;
 import dev.redflag.twins.round.Rounds;
@@ -44,12 +45,14 @@ final class RehearsedCall implements Execution.Subject {
   private final ServiceCall call;
   private final TestCase test;
   private final RehearsedThreads.Group group;
+  private final RehearsedMemory memory;
   private final boolean hasTimeLimits = !Debugger.isPresent();
 
   RehearsedCall(Setting setting, ServiceCall call, TestCase test) {
     this.setting = setting;
     this.call = call;
     this.test = test;
+    this.memory = new RehearsedMemory(setting.rounds.roles());
     this.group =
         new RehearsedThreads.Group(
             setting.rounds.holdRaces(
@@ -62,6 +65,7 @@ final class RehearsedCall implements Execution.Subject {
    * @param reason why it is not complete, as a clause; empty if it is
    * @param changedHolders the objects and classes of the project whose fields it has changed
    * @param usedKeys the tables whose next keys it has used up
+   * @param dependsOnCache whether a later execution has used what an earlier one kept in memory
    * @param damage what shows that it may not have been undone, as a clause
    */
   record Result(
@@ -70,6 +74,7 @@ final class RehearsedCall implements Execution.Subject {
       String reason,
       List<Object> changedHolders,
       List<String> usedKeys,
+      boolean dependsOnCache,
       @Nullable String damage) {}
 
   /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
@@ -78,16 +83,25 @@ final class RehearsedCall implements Execution.Subject {
       call.prepare();
     } catch (RuntimeException | LinkageError e) {
       String reason = "its preparation " + CallOutcome.of(e).text();
-      return new Result(Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), null);
+      return new Result(
+          Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), false, null);
     }
     Optional<ProgramState> before = Hidden.get(() -> Optional.of(call.state()), Optional.empty());
+    Hidden.run(() -> memory.addRoot(call.target()));
     Loan loan = setting.gate.begin(Hidden.get(call::relation, TestTransaction.SEPARATE));
+    memory.begin(loan::stop);
     Rehearsal.Result result;
     try {
       result = setting.threads.aside(test, () -> Rehearsal.run(loan, this));
     } finally {
+      memory.end();
       setting.gate.end(loan);
       Hidden.run(() -> group.races.judge(test));
+    }
+    if (loan.dependsOnCache()) {
+      Hidden.run(memory::undoStores);
+    } else if (result.extent() == Rehearsal.Extent.WITHOUT_CHECK && result.inserted().isEmpty()) {
+      Hidden.run(memory::undoNumbers); // An update without a query may write a cached number.
     }
     String stopReason = loan.stopReason();
     boolean usesSequences = setting.gate.hasUsedSequence();
@@ -100,6 +114,7 @@ final class RehearsedCall implements Execution.Subject {
             .filter(table -> table.getValue() || usesSequences)
             .map(Map.Entry::getKey)
             .toList(),
+        loan.dependsOnCache(),
         loan.damage());
   }
 
@@ -137,8 +152,15 @@ final class RehearsedCall implements Execution.Subject {
   public Supplier<CallOutcome> newCall() {
     Supplier<CallOutcome> failed = () -> new CallOutcome(false, "cannot be repeated");
     return Hidden.get(
-        () -> setting.threads.enlist(group, test, call.repetition(setting.threadLocalOwners)),
+        () ->
+            setting.threads.enlist(
+                group, memory.changes(), test, call.repetition(setting.threadLocalOwners)),
         failed);
+  }
+
+  @Override
+  public void undoMemory() {
+    memory.undoExecution();
   }
 
   /** A write at the commit of the method's own transaction has no frame of main code. */
@@ -150,7 +172,8 @@ final class RehearsedCall implements Execution.Subject {
             frames ->
                 frames
                     .filter(
-                        frame -> roles.isMain(frame.getClassName()) && frame.getLineNumber() > 0)
+                        frame ->
+                            roles.isWrittenMain(frame.getClassName()) && frame.getLineNumber() > 0)
                     .findFirst())
         .map(
             frame ->

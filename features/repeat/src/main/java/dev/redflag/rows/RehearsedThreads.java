@@ -1,8 +1,10 @@
 package dev.redflag.rows;
 
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.jdbc.JdbcGate;
+import dev.redflag.rows.memory.RehearsedMemory;
 import dev.redflag.runtime.race.RaceScreen;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
@@ -12,6 +14,7 @@ import dev.redflag.twins.roots.HeldRaces;
 import dev.redflag.twins.roots.Parties;
 import dev.redflag.twins.round.CommonMocks;
 import dev.redflag.twins.round.Rounds;
+import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -24,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the threads that work for a rehearsed call, including the tasks that it has started. It
- * gives them their own state of each mock, and screens their data races. Callers have the hooks
- * off.
+ * gives them their own state of each mock and collection, and screens their data races. Callers
+ * have the hooks off.
  */
 final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
   /** What the calls of one rehearsal have in common. */
@@ -45,7 +48,11 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
     final WeakReference<Group> group;
     final Map<Object, Object> handlers = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    Part(Group group) {
+    /** A task may outlive the rehearsal, but a finished one must not keep the program's objects. */
+    final SoftReference<RehearsedMemory.Changes> changes;
+
+    Part(Group group, RehearsedMemory.Changes changes) {
+      this.changes = new SoftReference<>(changes);
       this.group = new WeakReference<>(group);
     }
   }
@@ -58,9 +65,10 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
   }
 
   /** Returns a call that makes its thread, and all work that it starts, count as rehearsed. */
-  <T> Supplier<T> enlist(Group group, TestCase test, Supplier<T> call) {
+  <T> Supplier<T> enlist(
+      Group group, RehearsedMemory.Changes changes, TestCase test, Supplier<T> call) {
     TestCase part = new TestCase(test);
-    parts.put(part, new Part(group));
+    parts.put(part, new Part(group, changes));
     return () -> {
       Threads.current().history.workFor(new Work(part, Work.Source.TEST, null));
       return call.get();
@@ -102,6 +110,61 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
     }
   }
 
+  /** Returns what the current thread's execution has changed, if it works for a rehearsed call. */
+  private RehearsedMemory.@Nullable Changes changesOfCurrentThread() {
+    ThreadState t = Threads.current();
+    Work work = t.inRuntime ? null : t.history.work;
+    if (work == null || !work.test().isTwin()) {
+      return null;
+    }
+    return Hidden.call(
+        () -> {
+          Part part = partOf(work);
+          RehearsedMemory.Changes changes = part == null ? null : part.changes.get();
+          // A thread that a call has started may go on to serve the program.
+          return (changes == null || (changes.memory().hasEnded() && !work.isCertain()))
+              ? null
+              : changes;
+        });
+  }
+
+  /** Returns the collection that the current thread is to use. The hooks may be on. */
+  @Nullable Object beforeUse(@Nullable Object target, String method, @Nullable Object user) {
+    RehearsedMemory.Changes changes = changesOfCurrentThread();
+    if (changes == null) {
+      return target;
+    } else if (user != null) {
+      Hidden.run(() -> changes.onUser(user));
+    }
+    if (target == null) {
+      return null;
+    }
+    Work work = Threads.current().history.work;
+    boolean isTask = work == null || work.source() != Work.Source.TEST;
+    Object used = Hidden.call(() -> changes.use(target, method, isTask));
+    if (used == null) {
+      throw new IllegalStateException(
+          "Redflag has stopped this rehearsal before it adds to a queue");
+    }
+    return used;
+  }
+
+  /** Notes that the current thread assigns a field. The hooks may be on. */
+  void beforeStore(Object holder, String field) {
+    RehearsedMemory.Changes changes = changesOfCurrentThread();
+    if (changes != null) {
+      Hidden.run(() -> changes.onStore(holder, field));
+    }
+  }
+
+  /** Notes that the current thread fills a library's cache. The hooks may be on. */
+  void beforeCaching(Object cache, Object key) {
+    RehearsedMemory.Changes changes = changesOfCurrentThread();
+    if (changes != null) {
+      Hidden.run(() -> changes.onCaching(cache, key));
+    }
+  }
+
   /**
    * Returns a copy of a mock's handler if the current thread is rehearsing, and else the handler.
    * The copy has the test's stubs, but the test never sees its calls.
@@ -128,10 +191,34 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
       return rounds.tryHold(race);
     } else if (current == null || earlier == null || current == earlier) {
       // The locks of a driver are not tracked during a rehearsal, so only main code can be judged.
-      return !rounds.roles().isMain(race.accessor());
+      return !rounds.roles().isMain(race.accessor()) || hasCopies(current) || hasCopies(earlier);
     }
     Group group = current.group.get();
-    return group == null || group.races.tryAdd(race, Parties.BOTH_TWINS);
+    return group == null || group.races.tryAdd(onOriginal(race, current), Parties.BOTH_TWINS);
+  }
+
+  /** An element of a copied collection lacks the edge from the thread that has added it. */
+  private static boolean hasCopies(@Nullable Part part) {
+    RehearsedMemory.Changes changes = part == null ? null : part.changes.get();
+    return changes != null && changes.hasCopies();
+  }
+
+  /** No root leads to the copy of a collection, so its race is one on the program's collection. */
+  private static Candidate onOriginal(Candidate race, Part part) {
+    RehearsedMemory.Changes changes = part.changes.get();
+    Object holder = race.holder();
+    return (changes == null || holder == null)
+        ? race
+        : new Candidate(
+            race.kind(),
+            race.variable(),
+            changes.memory().originalOf(holder),
+            race.site(),
+            race.earlierSite(),
+            race.accessor(),
+            race.earlierEpoch(),
+            race.earlier(),
+            race.capture());
   }
 
   @Override

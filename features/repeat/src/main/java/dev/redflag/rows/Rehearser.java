@@ -118,6 +118,25 @@ final class Rehearser implements RowEvents, Rehearsing {
     return setting.gate().intercept(receiver, signature, arguments);
   }
 
+  @Override
+  public @Nullable Object beforeUse(@Nullable Object target, String method, @Nullable Object user) {
+    return hasRehearsed ? setting.threads().beforeUse(target, method, user) : target;
+  }
+
+  @Override
+  public void beforeStore(Object holder, String field) {
+    if (hasRehearsed) {
+      setting.threads().beforeStore(holder, field);
+    }
+  }
+
+  @Override
+  public void beforeCaching(Object cache, Object key) {
+    if (hasRehearsed) {
+      setting.threads().beforeCaching(cache, key);
+    }
+  }
+
   private void offer(TestCase test, String site, Supplier<@Nullable ServiceCall> call) {
     if (Threads.current().inRuntime
         || !test.isRunningTest()
@@ -146,6 +165,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
 
     String obstacle = stacks.obstacle();
+    obstacle = obstacle == null ? setting.gate().obstacle() : obstacle;
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
       writers.name(call.name(), obstacle);
@@ -168,7 +188,12 @@ final class Rehearser implements RowEvents, Rehearsing {
     } else if (excluded.contains(methodOf(test.name())) || options.twins().excludes(test.name())) {
       return "its tests are excluded";
     }
-    String reason = call.whyNoCandidate();
+    boolean hasWritten = writers.hasWritten(call.name());
+    // One rehearsal, which then makes only one call, shows whether the declaration is true.
+    if (!hasWritten && call.isDeclaredReadOnly() && attempts.hasOnlyRead(call.name())) {
+      return "its transaction is declared read-only";
+    }
+    String reason = call.whyNoCandidate(hasWritten);
     return (reason == null && isInsideMainCode())
         ? "main code is already running when the test calls it"
         : reason;
@@ -212,6 +237,13 @@ final class Rehearser implements RowEvents, Rehearsing {
         }
       }
       case THREW, READ_ONLY -> writers.onIncomplete(method, result.reason());
+    }
+    if (result.dependsOnCache()) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          ("%s keeps rows in a cache that Redflag does not know. The own call of %s may start from a rehearsed value,"
+                  + " and commit it. If that matters, exclude the test with not-repeated.")
+              .formatted(method, chosen.test.name()));
     }
     if (result.damage() != null) {
       hasDoneDamage = true;

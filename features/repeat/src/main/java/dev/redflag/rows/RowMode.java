@@ -13,6 +13,7 @@ import dev.redflag.repeat.shared.CodeRoles;
 import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.rows.instrument.CallWeaver;
 import dev.redflag.rows.instrument.JdbcWeaver;
+import dev.redflag.rows.instrument.MemoryWeaver;
 import dev.redflag.rows.jdbc.DatabaseHosts;
 import dev.redflag.rows.jdbc.JdbcGate;
 import dev.redflag.runtime.mode.twins.TwinSites;
@@ -65,7 +66,7 @@ public final class RowMode implements Feature {
     rounds.setRehearsing(rehearser);
     Races.screen(threads);
     RowHook.install(rehearser);
-    JvmEnd.beforeReport(() -> checkRun(rehearser.attempts.hasCoveredWriter()));
+    JvmEnd.beforeReport(() -> checkRun(rehearser));
   }
 
   /** Lets each call site report its first call in the test that starts. */
@@ -73,14 +74,16 @@ public final class RowMode implements Feature {
     TwinSites.openAll();
   }
 
-  private void checkRun(boolean hasCoveredWriter) {
+  private void checkRun(Rehearser rehearser) {
+    boolean hasCoveredWriter = rehearser.attempts.hasCoveredWriter();
+    String none = "no writing method was " + (rehearser.hasRehearsed() ? "checked" : "rehearsed");
     String gap = stacks.gap();
     if (!hasCoveredWriter && gap == null && log.hasUnrehearsedMethod()) {
       RunNotices.nothingChecked(
-          "no writing method was rehearsed. The summary names the methods that wrote, with the reasons.");
+          none + ". The summary names the methods that wrote, with the reasons.");
     } else if (!hasCoveredWriter) {
       RunNotices.nothingChecked(
-          "no writing method was rehearsed"
+          none
               + (gap == null ? "" : ", because " + gap)
               + ". The option rows needs a test that calls a service, a controller or a resource, which then writes to a database through JDBC.");
     }
@@ -92,9 +95,11 @@ public final class RowMode implements Feature {
   @Override
   public void requestHooks(Definition definition, ReceivedClass received) {
     String name = definition.className();
-    stacks.onClassLoad(name, received.reader.getInterfaces());
+    stacks.onClassLoad(received.reader.getInterfaces());
     if (CallWeaver.invokesHandlers(name)) {
       CallWeaver.weaveInvoker(name, received);
+    } else if (MemoryWeaver.fillsCaches(name)) {
+      MemoryWeaver.weaveLibrary(name, received);
     } else if (roles.isMain(name) || roles.isTest(name)) {
       weaveProject(definition, received);
     }
@@ -122,6 +127,13 @@ public final class RowMode implements Feature {
             Notice.Kind.WARNING,
             "the calls in " + name + '.' + method + " are not rehearsed, because it is too large.");
       }
+    } else {
+      for (String method : MemoryWeaver.weaveMain(received)) {
+        RunNotices.add(
+            Notice.Kind.WARNING,
+            "rehearsals cannot undo what %s.%s keeps in memory, because it is too large."
+                .formatted(name, method));
+      }
     }
   }
 
@@ -129,7 +141,9 @@ public final class RowMode implements Feature {
   public void reportFailure(String className, Throwable error) {
     if (jdbcClasses.contains(className)) {
       stacks.onUninstrumented(className);
-    } else if (roles.isTest(className) || CallWeaver.invokesHandlers(className)) {
+    } else if (roles.isTest(className)
+        || CallWeaver.invokesHandlers(className)
+        || MemoryWeaver.fillsCaches(className)) {
       Faults.caught("the instrumentation of ", className, error);
     }
   }

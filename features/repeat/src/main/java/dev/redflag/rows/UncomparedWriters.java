@@ -1,6 +1,7 @@
 package dev.redflag.rows;
 
 import dev.redflag.agent.output.RehearsalLog;
+import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.repeat.shared.CodeRoles;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.instrument.CallWeaver;
@@ -33,6 +34,8 @@ final class UncomparedWriters {
 
   /** The methods whose reason came from a rehearsal, and so says more than any other. */
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> written = ConcurrentHashMap.newKeySet();
 
   /** A filter may commit a session, and so write what the thread's latest handler has changed. */
   private final ThreadLocal<String> latestHandler = ThreadLocal.withInitial(() -> "");
@@ -72,8 +75,14 @@ final class UncomparedWriters {
     String method =
         RunningTests.isAnyRunning() ? StackWalker.getInstance().walk(this::entryOf) : "";
     if (!method.isEmpty()) {
+      written.add(method);
       log.addNotRehearsed(method, reasons.getOrDefault(method, NOT_OFFERED));
     }
+  }
+
+  /** Returns true if a real call of a method has written. */
+  boolean hasWritten(String method) {
+    return written.contains(method);
   }
 
   /**
@@ -88,13 +97,14 @@ final class UncomparedWriters {
       isInCommit |= frame.getMethodName().equals("commit");
       if (!entry.isEmpty() && (roles.isTest(type) || CallWeaver.invokesHandlers(type))) {
         break;
-      } else if (roles.isMain(type) || type.contains("$$") || type.contains("$Proxy")) {
+      } else if (roles.isMain(type) || type.contains("$$") || GeneratedNames.isGenerated(type)) {
         if (frame.getMethodName().equals("<clinit>")) {
           return ""; // It runs once.
         }
         String name = type + '.' + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
         entry =
-            names.getOrDefault(name, (roles.isMain(type) && !type.contains("$$")) ? name : entry);
+            names.getOrDefault(
+                name, (roles.isWrittenMain(type) && !type.contains("$$")) ? name : entry);
       }
     }
     return (isInCommit && !names.containsValue(entry) && !latestHandler.get().isEmpty())

@@ -8,22 +8,18 @@ final class UnsupportedStacks {
   private volatile boolean usesR2dbc;
 
   /** Notes a class, given the internal names of its direct interfaces. */
-  void onClassLoad(String className, String... interfaces) {
+  void onClassLoad(String... interfaces) {
     for (String type : interfaces) {
       if (type.equals("io/r2dbc/spi/Statement")) {
         usesR2dbc = true;
       }
-      // A transaction manager would commit the real connection. These two have only adapters.
-      if ((type.equals("javax/transaction/TransactionManager")
-              || type.equals("jakarta/transaction/TransactionManager"))
-          && !className.startsWith("org.springframework.")
-          && !className.startsWith("org.hibernate.")) {
-        obstacle = "the application uses JTA";
-      }
     }
   }
 
-  /** Notes a class of a driver or a pool without hooks, through which a call could commit. */
+  /**
+   * Notes a class of a driver, a pool or a JTA manager without hooks, through which a call could
+   * commit.
+   */
   void onUninstrumented(String className) {
     obstacle = className + " could not be instrumented";
   }

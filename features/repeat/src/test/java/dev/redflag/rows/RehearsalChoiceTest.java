@@ -42,13 +42,21 @@ class RehearsalChoiceTest {
   }
 
   @Test
-  void aTransactionManagerStopsAllRehearsalsAndR2dbcIsNamed() {
+  void oneRehearsalShowsWhetherAMethodOnlyReads() {
+    Attempts attempts = new Attempts();
+    assertThat(attempts.hasOnlyRead("a.B.find")).isFalse();
+    attempts.add("a.B.find", "@1", "", Rehearsal.Extent.READ_ONLY);
+    assertThat(attempts.hasOnlyRead("a.B.find")).isTrue();
+    attempts.add("a.B.find", "@2", "", Rehearsal.Extent.COMPLETE);
+    assertThat(attempts.hasOnlyRead("a.B.find")).isFalse();
+  }
+
+  @Test
+  void aLoadedTransactionManagerStopsNothingAndR2dbcIsNamed() {
     UnsupportedStacks stacks = new UnsupportedStacks();
-    stacks.onClassLoad("org.springframework.Adapter", "jakarta/transaction/TransactionManager");
+    stacks.onClassLoad("jakarta/transaction/TransactionManager");
     assertThat(stacks.gap()).isNull();
-    stacks.onClassLoad("com.vendor.Manager", "jakarta/transaction/TransactionManager");
-    assertThat(stacks.obstacle()).isEqualTo("the application uses JTA");
-    stacks.onClassLoad("com.vendor.Query", "io/r2dbc/spi/Statement");
+    stacks.onClassLoad("io/r2dbc/spi/Statement");
     assertThat(stacks.gap()).isEqualTo("the application uses R2DBC");
   }
 }

@@ -39,6 +39,8 @@ class RowsIT {
       "org.junit.platform.console.ConsoleLauncher execute --disable-ansi-colors -c office.DeskTests$";
 
   private static final String DEPOT = JUPITER.replace("office.Desk", "depot.Depot");
+  private static final String MEMORY = JUPITER.replace("office.Desk", "memory.Memory");
+  private static final String FEEDS = JUPITER.replace("office.Desk", "feeds.Feeds");
   private static final String WITHOUT_CHECK =
       "it reads nothing before it writes or locks, which leaves no overlap to compare";
 
@@ -47,7 +49,8 @@ class RowsIT {
 
   private static String classPath() throws IOException {
     List<String> parts = new ArrayList<>(List.of(classes.toString(), ANNOTATIONS.toString()));
-    for (String framework : List.of("junit6", "testng7", "mockito", "h2", "jdbc")) {
+    for (String framework :
+        List.of("junit6", "testng7", "mockito", "h2", "jdbc", "jta", "queues")) {
       parts.add(FrameworkJars.of(framework));
     }
     return String.join(File.pathSeparator, parts);
@@ -56,7 +59,15 @@ class RowsIT {
   @BeforeAll
   static void compile() throws IOException {
     List<Path> files =
-        Stream.of("Desk", "DeskTests", "Depot", "DepotTests")
+        Stream.of(
+                "Desk",
+                "DeskTests",
+                "Depot",
+                "DepotTests",
+                "Memory",
+                "MemoryTests",
+                "Feeds",
+                "FeedsTests")
             .map(name -> SOURCES.resolve(name + ".java"))
             .toList();
     Javac.compile(Jdk.running(), files, classes, "-g", "-nowarn", "-proc:none", "-cp", classPath());
@@ -213,6 +224,76 @@ class RowsIT {
     assertThat(outcome.stderr()).contains("may have changed the database", "ended early (stock)");
     assertThat(notRehearsed())
         .containsEntry("depot.Depot$Numbered.issue", "an earlier rehearsal could not be undone");
+  }
+
+  @Test
+  void noRehearsedWorkReachesAQueue() throws IOException {
+    Outcome outcome = run("--rows --fail-on project", MEMORY + "Queues");
+
+    assertStatus(outcome, 0);
+    assertThat(outcome.stdout()).contains("4 tests successful");
+    assertThat(outcome.stderr()).doesNotContainIgnoringCase("not rehearsed");
+    assertThat(report().rehearsals().methods())
+        .contains(
+            "memory.Memory$Queued.withdraw",
+            "memory.Memory$Listed.withdraw",
+            "memory.Memory$Batched.withdraw");
+    assertThat(notRehearsed().get("memory.Memory$Foreign.withdraw")).contains("queue of a library");
+  }
+
+  @Test
+  void noRehearsedValueStaysInACacheAndRacesAreStillFound() throws IOException {
+    Outcome outcome = run("--rows --fail-on project", MEMORY + "Caches");
+
+    assertStatus(outcome, 66);
+    assertThat(outcome.stdout()).contains("5 tests successful");
+    assertThat(outcome.stderr()).contains("memory.Memory$InField.like keeps rows in a cache");
+    assertThat(report().rowRaces())
+        .extracting(RowRace::method)
+        .containsExactly("memory.Memory$Mapped.like");
+    assertThat(report().findings())
+        .singleElement()
+        .matches(race -> race.variable().contains("ArrayList") || race.variable().contains("LOG"));
+  }
+
+  @Test
+  void aManagerThatIsOnlyLoadedStopsNothing() throws IOException {
+    assertStatus(run("--rows --only-project", FEEDS + "WithoutJta"), 66);
+    assertThat(report().rowRaces())
+        .extracting(RowRace::method)
+        .containsExactly("feeds.Feeds.racyVote");
+  }
+
+  @Test
+  void jtaOnH2() throws IOException {
+    assertJtaAgreesWithTwoConnections("");
+  }
+
+  @Test
+  @Tag("databases")
+  void jtaOnPostgreSql(@TempDir Path data) throws IOException {
+    try (PostgresServer server = PostgresServer.start(data)) {
+      assertJtaAgreesWithTwoConnections(
+          "-Durl=" + server.url() + "?user=" + PostgresServer.USER + ' ');
+    }
+  }
+
+  private void assertJtaAgreesWithTwoConnections(String url) throws IOException {
+    Outcome outcome = run("--rows --only-project", url + FEEDS + "WithAgroal");
+
+    assertStatus(outcome, 66);
+    assertThat(outcome.stdout()).as(outcome.stderr()).contains("8 tests successful");
+    assertThat(report().rowRaces())
+        .allMatch(RowRace::isProved)
+        .extracting(RowRace::method)
+        .containsExactlyInAnyOrder("feeds.Feeds.racySubscribe", "feeds.Feeds.racySubscribeWithXa");
+    assertThat(report().rehearsals().methods())
+        .contains("feeds.Feeds.subscribeUnderLock", "feeds.Feeds.subscribeInCallersTransaction");
+    Map<String, String> reasons = notRehearsed();
+    assertThat(reasons.get("feeds.Feeds.subscribeAndRollBack")).contains("changes no row");
+    assertThat(reasons.get("feeds.Feeds.subscribeAndSend")).contains("another resource");
+    assertThat(reasons.get("feeds.Feeds.subscribeInTwoDatabases")).contains("another resource");
+    assertThat(reasons.get("feeds.Feeds.subscribeWith")).contains("does not know the JTA manager");
   }
 
   @Test

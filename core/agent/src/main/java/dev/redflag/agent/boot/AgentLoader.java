@@ -43,7 +43,9 @@ public final class AgentLoader extends ClassLoader {
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     ZipEntry entry = jar.getEntry(FOLDER + name.replace('.', '/') + SUFFIX);
-    if (name.startsWith("java.sql.") || name.startsWith("javax.sql.")) {
+    if (name.startsWith("java.sql.")
+        || name.startsWith("javax.sql.")
+        || name.startsWith("javax.transaction.xa.")) {
       return ClassLoader.getSystemClassLoader().loadClass(name); // JDBC is not on the boot loader.
     } else if (entry == null) {
       throw new ClassNotFoundException(name);

@@ -29,8 +29,7 @@ final class RowSection {
         "Rehearsed methods",
         List.of("Method"),
         rehearsals.methods().stream().map(List::of).toList());
-    Table.writeRemarks(
-        html, "Methods that were not rehearsed", "Method", rehearsals.notRehearsed());
+    Table.writeRemarks(html, "Methods that were not checked", "Method", rehearsals.notRehearsed());
     Table.writeRemarks(
         html, "Tests that failed after a rehearsal", "Test", rehearsals.unfinished());
   }

@@ -81,7 +81,7 @@ public final class RowText {
         .collect(Collectors.groupingBy(Remark::reason, TreeMap::new, Collectors.toList()))
         .forEach(
             (reason, methods) ->
-                out.append(" Not rehearsed, because " + reason + ": ")
+                out.append(" Not checked, because " + reason + ": ")
                     .append(shortNames(methods, "^.*\\.(?=[^.]*\\.)") + "."));
     return Printable.of(out.toString());
   }

@@ -1,5 +1,6 @@
 package dev.redflag.repeat.shared;
 
+import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.roles.SharedByDesign;
@@ -69,6 +70,15 @@ public final class CodeRoles {
 
   public boolean isMain(String className) {
     return roles.get(className) == Role.MAIN;
+  }
+
+  /** Returns true for a class of main code that no framework has generated for another one. */
+  public boolean isWrittenMain(String className) {
+    if (!isMain(className)) {
+      return false;
+    }
+    String user = GeneratedNames.userClass(className);
+    return user.equals(className) || !isMain(user);
   }
 
   /** Returns true for a class of the tests, and for the classes and lambdas inside one. */

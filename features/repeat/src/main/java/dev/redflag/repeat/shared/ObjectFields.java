@@ -58,6 +58,21 @@ public final class ObjectFields {
     };
   }
 
+  /** Stores a value that {@link #get} has returned for the same field. */
+  public static void restore(Object holder, Field field, @Nullable Object value) {
+    boolean isStatic = Modifier.isStatic(field.getModifiers());
+    Object base = isStatic ? Memory.U.staticFieldBase(field) : holder;
+    long at = isStatic ? Memory.U.staticFieldOffset(field) : Memory.U.objectFieldOffset(field);
+    long bits = (field.getType().isPrimitive() && value instanceof Number n) ? n.longValue() : 0;
+    switch (field.getType().descriptorString()) {
+      case "J", "D" -> Memory.U.putLongVolatile(base, at, bits);
+      case "I", "F" -> Memory.U.putIntVolatile(base, at, (int) bits);
+      case "S", "C" -> Memory.U.putShortVolatile(base, at, (short) bits);
+      case "B", "Z" -> Memory.U.putByteVolatile(base, at, (byte) bits);
+      default -> Memory.U.putReferenceVolatile(base, at, value);
+    }
+  }
+
   /** Stores a value, unless the field cannot hold it. */
   public static void set(Object holder, Field field, @Nullable Object value) {
     if (value == null || field.getType().isInstance(value)) {

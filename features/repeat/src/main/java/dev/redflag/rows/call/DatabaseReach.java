@@ -5,6 +5,7 @@ import dev.redflag.repeat.shared.CodeRoles;
 import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.repeat.shared.ObjectFields;
 import dev.redflag.runtime.thread.Prefixes;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -35,6 +36,9 @@ public final class DatabaseReach {
           "java.sql.Statement",
           "java.sql.PreparedStatement",
           "javax.sql.DataSource",
+          "javax.sql.XA",
+          "io.agroal.api.AgroalDataSource",
+          "io.quarkus.hibernate.orm.panache.",
           "javax.persistence.EntityManager",
           "jakarta.persistence.EntityManager",
           "org.hibernate.Session",
@@ -110,7 +114,7 @@ public final class DatabaseReach {
   /** Follows a call, whose receiver is null if the method is static. */
   static DatabaseReach of(
       CodeRoles roles, MethodCalls code, @Nullable Object self, List<Object> arguments) {
-    DatabaseReach reach = new DatabaseReach(type -> roles.isMain(type.getName()));
+    DatabaseReach reach = new DatabaseReach(type -> roles.isWrittenMain(type.getName()));
     reach.add(code, self, arguments);
     reach.walk();
     return reach;
@@ -201,7 +205,9 @@ public final class DatabaseReach {
       if (code != null) {
         add(code, isOwn ? visit.self : null, visit.known);
       } else {
-        usesDatabase |= ACCESS.match(call.owner()) || (isOwn && extendsAccess(owner));
+        usesDatabase |=
+            ACCESS.match(call.owner())
+                || ((isOwn || !call.isVirtual()) && isFollowed.test(owner) && extendsAccess(owner));
       }
     }
   }
@@ -215,15 +221,13 @@ public final class DatabaseReach {
     MethodCalls code = MethodCalls.find(target.getClass(), call.signature(), isFollowed);
     if (code != null) {
       add(code, target, List.of());
-      startsOwnTransaction |=
-          target != receiver
-              && SpringTransactions.suspends(
-                  SpringTransactions.declaredOn(code.owner(), call.signature()));
+      Annotation mark = TransactionMarks.of(target.getClass(), call.signature());
+      startsOwnTransaction |= target != receiver && SpringTransactions.suspends(mark);
       bypassesTransaction |=
           target == receiver
               && target != visit.self
               && target.getClass() == code.owner()
-              && SpringTransactions.declaredOn(code.owner(), call.signature()) != null;
+              && mark != null;
     }
     if (code == null || code.owner().isInterface()) {
       Object behind =

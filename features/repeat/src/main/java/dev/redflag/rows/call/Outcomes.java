@@ -31,6 +31,7 @@ final class Outcomes {
       return (Integer) Reflective.get(Reflective.get(result, "getStatusCode"), "value");
     }
     return (Proxies.isA(result, "jakarta.ws.rs.core.Response")
+            || Proxies.isA(result, "org.jboss.resteasy.reactive.RestResponse")
             || Proxies.isA(result, "javax.ws.rs.core.Response"))
         ? (Integer) Reflective.get(result, "getStatus")
         : 0;

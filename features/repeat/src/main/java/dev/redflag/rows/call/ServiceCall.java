@@ -10,6 +10,7 @@ import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.repeat.shared.ObjectFields;
 import dev.redflag.repeat.shared.ThreadMocks;
 import dev.redflag.rows.jdbc.CallOutcome;
+import dev.redflag.rows.jdbc.Narayana;
 import dev.redflag.rows.jdbc.TestTransaction;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.annotation.Annotation;
@@ -34,6 +35,9 @@ public final class ServiceCall {
   /** The names of mocked methods and of annotations that may keep a second call out. */
   public static final Pattern LOCK_NAMES =
       Pattern.compile("(?i).*((?<![bc])lock|redis|mutex|semaphore|ifabsent|idempoten).*");
+
+  private static final String QUARKUS_REQUEST =
+      "org.jboss.resteasy.reactive.server.core.ResteasyReactiveRequestContext";
 
   /** Who makes a call. */
   private enum Entry {
@@ -71,7 +75,7 @@ public final class ServiceCall {
     this.code = code;
     this.arguments = Arrays.asList(arguments);
     this.entry = entry;
-    this.transactional = SpringTransactions.declaredOn(code.owner(), signatureOf(method));
+    this.transactional = TransactionMarks.of(type, signatureOf(method));
   }
 
   /** Returns a call by test code, or null if it does not enter main code. The hooks are off. */
@@ -84,9 +88,19 @@ public final class ServiceCall {
     return of(roles, receiver, owner, signature, arguments, Entry.TEST);
   }
 
-  /** Returns the call of Spring's {@code HandlerMethod}, or null if that is not main code. */
+  /**
+   * Returns the call of Spring's {@code HandlerMethod} or of a request of Quarkus REST, or null if
+   * that is not main code.
+   */
   public static @Nullable ServiceCall ofHandler(
       CodeRoles roles, Object handlerMethod, @Nullable Object[] arguments) {
+    if (Proxies.isA(handlerMethod, QUARKUS_REQUEST)) {
+      Object resource = Reflective.call(handlerMethod, "getResteasyReactiveResourceInfo");
+      return (resource != null && Reflective.call(resource, "getMethod") instanceof Method called)
+          ? ofResource(
+              roles, called, Reflective.call(handlerMethod, "getEndpointInstance"), arguments)
+          : null;
+    }
     Method method = (Method) Reflective.get(handlerMethod, "getMethod");
     Object bean = Reflective.get(handlerMethod, "getBean");
     return of(
@@ -111,7 +125,7 @@ public final class ServiceCall {
     Class<?> type = target == null ? owner : target.getClass();
     MethodCalls code =
         (roles.extendsMain(type) && !roles.isTest(type.getName()))
-            ? MethodCalls.find(type, signature, each -> roles.isMain(each.getName()))
+            ? MethodCalls.find(type, signature, each -> roles.isWrittenMain(each.getName()))
             : null;
     Method method = code == null ? null : methodOf(owner, signature);
     // A call on a spy may be part of its stubbing or of its verification.
@@ -119,7 +133,7 @@ public final class ServiceCall {
       return null;
     }
     Class<?> named = type;
-    while (!roles.isMain(named.getName())) {
+    while (!roles.isWrittenMain(named.getName())) {
       named = Objects.requireNonNull(named.getSuperclass());
     }
     return new ServiceCall(roles, receiver, named, method, code, arguments, entry);
@@ -175,6 +189,11 @@ public final class ServiceCall {
     return code.frame();
   }
 
+  /** Returns the receiver, or the bean behind it if it is a proxy. */
+  public @Nullable Object target() {
+    return target;
+  }
+
   /** Returns the receiver if the application shares it between threads. */
   public List<Object> sharedInstances() {
     return (target != null && roles.intentOf(target) != Intent.NONE) ? List.of(target) : List.of();
@@ -188,13 +207,22 @@ public final class ServiceCall {
     return reach;
   }
 
-  /** Returns why the method seems not to write concurrently, as a clause, or null if it may. */
-  public @Nullable String whyNoCandidate() {
-    if (transactional != null && SpringTransactions.isReadOnly(transactional)) {
-      return "its transaction is declared read-only";
-    } else if (ThreadMocks.ofCurrentThread().includes(type)) {
+  /** Returns true if the method's transaction is declared read-only. It may write nevertheless. */
+  public boolean isDeclaredReadOnly() {
+    return transactional != null && SpringTransactions.isReadOnly(transactional);
+  }
+
+  /**
+   * Returns why the method seems not to write concurrently, as a clause, or null if it may.
+   *
+   * @param hasWritten whether an earlier call has written, whatever its code seems to do
+   */
+  public @Nullable String whyNoCandidate(boolean hasWritten) {
+    if (ThreadMocks.ofCurrentThread().includes(type)) {
       return "the test mocks its class";
-    } else if (!(reach().usesDatabase || (transactional != null && !isBuiltByHand()))) {
+    } else if (!(hasWritten
+        || reach().usesDatabase
+        || (transactional != null && !isBuiltByHand()))) {
       return "it reaches the database through a library or a call that Redflag cannot follow";
     }
 
@@ -229,7 +257,7 @@ public final class ServiceCall {
 
   /** Returns how the call relates to the test's transaction. Ask for an {@link #obstacle} first. */
   public TestTransaction relation() {
-    if (!spring.isActive() && !sessions.joinsTransaction()) {
+    if (!spring.isActive() && !sessions.joinsTransaction() && !Narayana.isActive()) {
       return TestTransaction.SEPARATE;
     }
     return (reach().startsOwnTransaction || SpringTransactions.suspends(transactional))
@@ -243,6 +271,8 @@ public final class ServiceCall {
       return "it keeps one session of JPA or MyBatis, which would remember the rehearsed rows";
     } else if (entry == Entry.JAX_RS && reach().usesExchange) {
       return "it reads the body of its request, or writes its response, by itself";
+    } else if (Thread.currentThread().getName().startsWith("vert.x-eventloop")) {
+      return "it runs on an event loop, which must not wait for a rehearsal";
     } else if (ThreadMocks.areUnreadable()) {
       return "Redflag cannot see the static mocks of this Mockito version or mock maker";
     }
@@ -294,6 +324,9 @@ public final class ServiceCall {
     Memory.U.ensureClassInitialized(type);
     spring.flush();
     sessions.flushReplaced();
+    Narayana.attachments().stream()
+        .filter(OwnSessions::isSession)
+        .forEach(session -> Reflective.call(session, "flush"));
   }
 
   /**
@@ -306,6 +339,8 @@ public final class ServiceCall {
     @Nullable Object[] own = arguments.stream().map(copies::of).toArray();
     ThreadContext context = ThreadContext.capture(threadLocalOwners, copies);
     boolean isInView = entry == Entry.SPRING_MVC && spring.opensSessionInView();
+    ArcRequest request = ArcRequest.ofCurrentThread();
+    boolean joinsJta = Narayana.isActive();
     return () -> {
       Hidden.run(context::bind);
       try {
@@ -314,8 +349,10 @@ public final class ServiceCall {
                 ? spring.transactional(receiver)
                 : receiver;
         Supplier<@Nullable Object> call = () -> Reflective.invoke(method, service, own);
-        return copies.sessions.around(
-            () -> Outcomes.of(isInView ? spring.callInView(call) : call.get()));
+        Supplier<CallOutcome> outcome =
+            () -> Outcomes.of(isInView ? spring.callInView(call) : call.get());
+        return request.around(
+            () -> Narayana.around(joinsJta, () -> copies.sessions.around(outcome)));
       } catch (Throwable thrown) {
         return CallOutcome.of(thrown);
       }

@@ -7,7 +7,6 @@ import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.repeat.shared.SpringBindings;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Type;
 
 /**
  * Gives a rehearsed call the session and the transaction that it would have in production, where
@@ -47,20 +45,6 @@ record SpringTransactions(
         sessions,
         Boolean.TRUE.equals(callStatic(TRANSACTIONS, "isActualTransactionActive")),
         ofTest == null ? null : Reflective.field(ofTest, "transactionManager"));
-  }
-
-  /** Returns the annotation {@code Transactional} of a method or of its class, from any package. */
-  static @Nullable Annotation declaredOn(Class<?> owner, String signature) {
-    return Stream.<AnnotatedElement>concat(
-            Stream.of(owner.getDeclaredMethods())
-                .filter(
-                    method ->
-                        signature.equals(method.getName() + Type.getMethodDescriptor(method))),
-            Stream.of(owner))
-        .flatMap(element -> Stream.of(element.getAnnotations()))
-        .filter(annotation -> annotation.annotationType().getSimpleName().equals("Transactional"))
-        .findFirst()
-        .orElse(null);
   }
 
   /** Returns true for an annotation or a template that suspends a transaction which is open. */

@@ -22,6 +22,10 @@ public final class CallWeaver {
   private static final String HANDLER_METHOD =
       "org.springframework.web.method.support.InvocableHandlerMethod";
 
+  /** The class through which Quarkus REST calls each resource method. */
+  private static final String QUARKUS_HANDLER =
+      "org.jboss.resteasy.reactive.server.handlers.InvocationHandler";
+
   /** The classes in which Jersey and RESTEasy call each resource method by reflection. */
   private static final Prefixes RESOURCE_INVOKERS =
       Prefixes.of(
@@ -40,24 +44,43 @@ public final class CallWeaver {
 
   /** Returns true for a class through which a web framework calls the handlers of requests. */
   public static boolean invokesHandlers(String className) {
-    return className.equals(HANDLER_METHOD) || RESOURCE_INVOKERS.match(className);
+    return className.equals(HANDLER_METHOD)
+        || className.equals(QUARKUS_HANDLER)
+        || RESOURCE_INVOKERS.match(className);
   }
 
   /** Requests the hooks of a class that {@linkplain #invokesHandlers invokes handlers}. */
   public static void weaveInvoker(String className, ReceivedClass received) {
     for (MethodCode code : received.methods(MethodHooks.Layer.OUTER)) {
-      if (!className.equals(HANDLER_METHOD)) {
+      if (className.equals(QUARKUS_HANDLER)) {
+        weaveEndpointCalls(code);
+      } else if (!className.equals(HANDLER_METHOD)) {
         weaveReflectiveCalls(code);
       } else if (code.method.name.equals("doInvoke")
           && code.method.desc.startsWith("([Ljava/lang/Object;)")) {
         code.atEntry(
-            new VarInsnNode(Opcodes.ALOAD, 0),
-            new VarInsnNode(Opcodes.ALOAD, 1),
-            new MethodInsnNode(
-                Opcodes.INVOKESTATIC,
-                HOOK,
-                "beforeHandler",
-                "(Ljava/lang/Object;[Ljava/lang/Object;)V"));
+            new VarInsnNode(Opcodes.ALOAD, 0), new VarInsnNode(Opcodes.ALOAD, 1), handlerHook());
+      }
+    }
+  }
+
+  private static AbstractInsnNode handlerHook() {
+    return new MethodInsnNode(
+        Opcodes.INVOKESTATIC, HOOK, "beforeHandler", "(Ljava/lang/Object;[Ljava/lang/Object;)V");
+  }
+
+  private static void weaveEndpointCalls(MethodCode code) {
+    for (AbstractInsnNode insn : code.original) {
+      if (insn instanceof MethodInsnNode call
+          && call.owner.endsWith("/EndpointInvoker")
+          && call.name.equals("invoke")
+          && code.method.name.equals("handle")) {
+        code.below(
+            call,
+            new Type[] {OBJECT}, // arguments
+            new VarInsnNode(Opcodes.ALOAD, 1), // the context of the request
+            new VarInsnNode(Opcodes.ALOAD, code.firstOperand()),
+            handlerHook());
       }
     }
   }

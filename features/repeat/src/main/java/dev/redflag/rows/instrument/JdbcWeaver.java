@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
@@ -31,6 +31,8 @@ public final class JdbcWeaver {
           Prefixes.of("connect("),
           "javax/sql/DataSource",
           Prefixes.of("getConnection("),
+          "javax/sql/XADataSource",
+          Prefixes.of("getXAConnection("),
           "java/sql/Statement",
           Prefixes.of(
               "execute(",
@@ -66,6 +68,10 @@ public final class JdbcWeaver {
           "org/postgresql/largeobject/LargeObject",
           Prefixes.of("write(", "truncate"));
 
+  private static final Pattern JTA_TYPE =
+      Pattern.compile("(javax|jakarta)/transaction/(TransactionManager|(User)?Transaction)");
+  private static final Prefixes JTA_METHODS = Prefixes.of("begin()", "enlistResource(");
+
   /** By class, the interfaces of JDBC that it implements. */
   private final Map<String, Set<String>> interfaces = new ConcurrentHashMap<>();
 
@@ -74,21 +80,26 @@ public final class JdbcWeaver {
    * another one, or return the connection of the current transaction.
    */
   public static boolean mayConcern(String className, byte[] classFile) {
-    return !className.startsWith("org.springframework.")
-        && !className.contains("Routing")
-        && new String(classFile, StandardCharsets.ISO_8859_1).contains("java/sql/");
+    if (className.startsWith("org.springframework.") || className.contains("Routing")) {
+      return false;
+    }
+    String text = new String(classFile, StandardCharsets.ISO_8859_1);
+    return text.contains("java/sql/")
+        || text.contains("javax/transaction/")
+        || text.contains("jakarta/transaction/");
   }
 
   /** Returns true if a class implements one of the interfaces whose methods get hooks. */
   public boolean concerns(ClassReader file, ClassFiles files, boolean isLibrary) {
     Set<String> found = interfacesOf(file, files);
-    return !found.isEmpty() && (isLibrary || !found.contains("javax/sql/DataSource"));
+    return !found.isEmpty()
+        && (isLibrary || found.stream().noneMatch(type -> type.endsWith("DataSource")));
   }
 
   /** Requests the hooks of a class. */
   public void weave(ReceivedClass received, ClassFiles files) {
     for (String type : interfacesOf(received.reader, files)) {
-      Prefixes signatures = Objects.requireNonNull(METHODS.get(type));
+      Prefixes signatures = METHODS.getOrDefault(type, JTA_METHODS);
       for (MethodCode code : received.methods(MethodHooks.Layer.INNER)) {
         String signature = code.method.name.concat(code.method.desc);
         if ((code.method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC)) == Opcodes.ACC_PUBLIC
@@ -116,6 +127,8 @@ public final class JdbcWeaver {
   private Set<String> interfacesOf(String type, ClassFiles files) {
     if (type.equals("java/sql/PreparedStatement") || type.equals("java/sql/CallableStatement")) {
       return Set.of("java/sql/Statement");
+    } else if (JTA_TYPE.matcher(type).matches()) {
+      return Set.of(type);
     } else if (type.startsWith("java/") || type.startsWith("javax/sql/")) {
       return METHODS.containsKey(type) ? Set.of(type) : Set.of();
     }

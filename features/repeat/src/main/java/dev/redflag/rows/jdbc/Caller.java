@@ -4,6 +4,7 @@ import dev.redflag.runtime.thread.Threads;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +40,9 @@ final class Caller {
   /** By the connection that the program sees. */
   final Map<Object, Transaction> transactions =
       Collections.synchronizedMap(new IdentityHashMap<>());
+
+  /** By JTA transaction, its only resource. Only the call's thread uses this map. */
+  final Map<Object, VirtualResource> resources = new HashMap<>();
 
   /** By table, the statements with which the call has changed rows and committed that. */
   final Map<Table, Set<Write>> written = new LinkedHashMap<>();

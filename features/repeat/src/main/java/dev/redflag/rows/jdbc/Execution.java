@@ -40,6 +40,9 @@ public final class Execution {
     /** Returns a call with its own arguments. Another thread makes it. */
     Supplier<CallOutcome> newCall();
 
+    /** Undoes what the latest two calls have left in the program's memory. */
+    default void undoMemory() {}
+
     /** Returns the innermost stack frame of main code in the current thread. */
     String location();
 
@@ -135,6 +138,7 @@ public final class Execution {
         }
         awaitEnd(caller);
       }
+      subject.undoMemory();
     }
     boolean isCorrected = loan.rollBack();
     return !isCorrected || afterBoth.isEmpty();
@@ -233,6 +237,11 @@ public final class Execution {
         && first.outcome.succeeded()
         && first.outcome.equals(second.outcome)
         && !Collections.disjoint(first.written.keySet(), second.written.keySet());
+  }
+
+  /** Returns true if the first call has read a table, before its pause if it had one. */
+  boolean hasChecked(Table table) {
+    return checks.stream().anyMatch(check -> check.reach().mentions(table));
   }
 
   /** Returns true if the first call has paused with rows that it had not committed. */

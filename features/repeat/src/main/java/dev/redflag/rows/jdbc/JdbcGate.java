@@ -19,7 +19,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.sql.CommonDataSource;
 import javax.sql.DataSource;
+import javax.sql.XAConnection;
+import javax.sql.XADataSource;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
@@ -43,7 +46,8 @@ public final class JdbcGate {
    */
   private static final Pattern ONE_TIME_CODE =
       Pattern.compile(
-          ".*(\\.<clinit>|\\.JdbcIsolationDelegate\\.\\w+|\\.DefaultSingletonBeanRegistry\\.getSingleton)");
+          ".*(\\.<clinit>|\\.J(dbc|ta)IsolationDelegate\\.\\w+|\\.DefaultSingletonBeanRegistry\\.getSingleton"
+              + "|\\.arc\\.impl\\.AbstractSharedContext\\.createInstanceHandle)");
 
   /** How a pool prepares or checks a connection. It reads no table, and calls no function. */
   private static final Pattern CONNECTION_CHECK =
@@ -53,6 +57,7 @@ public final class JdbcGate {
   private final DatabaseHosts hosts;
   private final Rehearsers rehearsers;
   private final ProgramStatements program;
+  private final JtaGate jta = new JtaGate();
   private final RunningWrites runningWrites = new RunningWrites();
   private final Map<String, Optional<Method>> methods = new ConcurrentHashMap<>();
 
@@ -89,16 +94,23 @@ public final class JdbcGate {
     return program.hasUsedSequence;
   }
 
+  /** Returns why the current thread's transaction allows no rehearsal, as a clause, or null. */
+  public @Nullable String obstacle() {
+    return jta.obstacle(!connectionsOfTest().isEmpty());
+  }
+
+  private List<Connection> connectionsOfTest() {
+    return program.transactions.ofCurrentThread().stream()
+        .filter(ProgramStatements::isInTransaction)
+        .toList();
+  }
+
   /**
    * Starts a rehearsal in the current thread, which must {@link #end} it. There is one at a time.
    */
   public Loan begin(TestTransaction relation) {
     direct.add(Thread.currentThread());
-    List<Connection> ofTest =
-        program.transactions.ofCurrentThread().stream()
-            .filter(ProgramStatements::isInTransaction)
-            .toList();
-    Loan loan = new Loan(hosts, ofTest, relation, program.transactions::isEmpty);
+    Loan loan = new Loan(hosts, connectionsOfTest(), relation, program.transactions::isEmpty);
     current = loan;
     Hidden.run(runningWrites::awaitOthers);
     return loan;
@@ -125,7 +137,14 @@ public final class JdbcGate {
    */
   public @Nullable Object intercept(Object receiver, String signature, @Nullable Object[] arguments)
       throws SQLException {
-    if (Threads.current().inRuntime) {
+    if (JtaGate.isOfJta(signature)) {
+      // This applies with the hooks off too, because a pool may enlist the lent connection late.
+      return Hidden.call(
+          () -> {
+            jta.check(receiver, arguments);
+            return RowHook.PROCEED;
+          });
+    } else if (Threads.current().inRuntime) {
       return RowHook.PROCEED;
     }
     return Hidden.call(
@@ -137,14 +156,15 @@ public final class JdbcGate {
             observe(receiver, nameOf(signature), arguments);
             return RowHook.PROCEED;
           }
-          return divert(caller.execution.loan, receiver, signature, arguments);
+          return divert(caller, receiver, signature, arguments);
         });
   }
 
   private @Nullable Object divert(
-      Loan loan, Object receiver, String signature, @Nullable Object[] arguments)
+      Caller caller, Object receiver, String signature, @Nullable Object[] arguments)
       throws SQLException {
-    if (isOnStack(ONE_TIME_CODE) && !isLent(loan, receiver)) {
+    Loan loan = caller.execution.loan;
+    if (isInOneTimeCode() && !isLent(loan, receiver)) {
       if (receiver instanceof Connection real) {
         program.onConnectionCall(real, nameOf(signature), arguments);
       }
@@ -162,9 +182,18 @@ public final class JdbcGate {
     } else if (receiver instanceof Driver driver && !driver.acceptsURL((String) arguments[0])) {
       return null;
     }
-    SqlSupplier<Connection> opener = () -> open(receiver, method, arguments);
-    Loan.Source source = loan.open(List.of(receiver, Arrays.asList(arguments)), opener);
     hasSeenConnection = true;
+    List<Object> key = List.of(receiver, method, Arrays.asList(arguments));
+    if (method.getReturnType() == XAConnection.class) {
+      return VirtualXaConnection.open(
+          loan, key, () -> (XAConnection) open(receiver, method, arguments));
+    }
+    SqlSupplier<Connection> opener = () -> (Connection) open(receiver, method, arguments);
+    if (JtaGate.enlists(receiver)) {
+      return JtaGate.open(caller, key, opener);
+    }
+    // Another pool shows whether it enlists only if it is asked inside a transaction.
+    Loan.Source source = loan.open(List.of(key, Narayana.isActive()), opener);
     return new VirtualConnection(loan, source, opener).visible;
   }
 
@@ -173,22 +202,21 @@ public final class JdbcGate {
   }
 
   private static Optional<Method> find(String signature) {
-    return Stream.of(Connection.class, DataSource.class, Driver.class)
+    return Stream.of(Connection.class, DataSource.class, XADataSource.class, Driver.class)
         .flatMap(type -> Stream.of(type.getMethods()))
         .filter(method -> signature.equals(method.getName() + Type.getMethodDescriptor(method)))
         .findFirst();
   }
 
   /** A pool shares its connections with threads of its own, so the detector must see its locks. */
-  private Connection open(Object source, Method method, @Nullable Object[] arguments)
+  private Object open(Object source, Method method, @Nullable Object[] arguments)
       throws SQLException {
     boolean isOutermost = direct.add(Thread.currentThread());
     try {
-      return (Connection)
-          rehearsers.outside(
-              () ->
-                  Objects.requireNonNull(
-                      Hidden.reveal(() -> DriverCall.invoke(source, method, arguments))));
+      return rehearsers.outside(
+          () ->
+              Objects.requireNonNull(
+                  Hidden.reveal(() -> DriverCall.invoke(source, method, arguments))));
     } catch (SQLException | RuntimeException e) {
       throw e;
     } catch (Exception e) {
@@ -203,14 +231,14 @@ public final class JdbcGate {
   private static boolean isOwnInterface(Object receiver) {
     return !(receiver instanceof Connection
         || receiver instanceof Statement
-        || receiver instanceof DataSource
+        || receiver instanceof CommonDataSource
         || receiver instanceof Driver);
   }
 
   /** Handles a call by a thread that makes no rehearsed call. */
   private void observe(Object receiver, String method, @Nullable Object[] arguments)
       throws SQLException {
-    if (receiver instanceof DataSource || receiver instanceof Driver) {
+    if (receiver instanceof CommonDataSource || receiver instanceof Driver) {
       return;
     }
     hasSeenConnection = true;
@@ -292,6 +320,11 @@ public final class JdbcGate {
     if (wasInterrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns true if the current thread runs code whose results the program keeps for good. */
+  public static boolean isInOneTimeCode() {
+    return isOnStack(ONE_TIME_CODE);
   }
 
   static boolean isOnStack(Pattern method) {

@@ -37,6 +37,7 @@ public final class Loan {
   volatile boolean hasHeldThread;
 
   volatile boolean hasUsedSequence;
+  volatile boolean dependsOnCache;
 
   /**
    * Creates a loan without a connection.
@@ -149,7 +150,7 @@ public final class Loan {
    *
    * @param reason a clause; the first one is kept
    */
-  SQLException stop(String reason) {
+  public SQLException stop(String reason) {
     if (stopReason == null) {
       stopReason = reason;
     }
@@ -182,6 +183,11 @@ public final class Loan {
   /** Returns why the rehearsal was stopped, as a clause, or null if it was not. */
   public @Nullable String stopReason() {
     return stopReason;
+  }
+
+  /** Returns true if a call has taken rows from memory that an earlier execution had read. */
+  public boolean dependsOnCache() {
+    return dependsOnCache;
   }
 
   /** Throws if the rehearsal was stopped or has ended. */

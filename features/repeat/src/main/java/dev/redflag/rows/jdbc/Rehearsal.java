@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares overlapping calls of one method with calls in turn. */
 public final class Rehearsal {
   private static final int MAX_PAUSE_POINTS = 4;
+  private static final String DEPENDS_ON_MEMORY =
+      "a later call acts differently on the same rows, so it depends on the program's memory";
 
   /** How far a rehearsal has come. */
   public enum Extent {
@@ -120,8 +122,12 @@ public final class Rehearsal {
     }
     Execution serial = inTurn == null ? Execution.inTurn(loan, subject) : inTurn;
     inTurn = serial;
+    if (pausePoint == 0 && skipsCheck(serial, overlap)) {
+      loan.dependsOnCache = true;
+      gap = DEPENDS_ON_MEMORY;
+    }
     if (!startsAlike(serial)) {
-      gap = "a later call acts differently on the same rows, so it depends on the program's memory";
+      gap = DEPENDS_ON_MEMORY;
       return List.of();
     }
     List<Difference> differences = new ArrayList<>(Difference.between(overlap, serial));
@@ -137,6 +143,12 @@ public final class Rehearsal {
             ? Difference.between(again, serialAgain)
             : List.of());
     return new Races(overlap, again, serial, subject.showsValues()).of(differences);
+  }
+
+  /** Returns true if a later call no longer reads a table that the first one read and wrote. */
+  private static boolean skipsCheck(Execution later, Execution first) {
+    return first.written().stream()
+        .anyMatch(table -> first.hasChecked(table) && !later.hasChecked(table));
   }
 
   private static boolean startsAlike(Execution serial) {

@@ -135,6 +135,10 @@ final class Transaction {
     Sql sql = command.sql();
     Reach reach = database.reachOf(sql);
     hasBegun = true;
+    if (state.readOnly && sql.writes() && database.dialect != Dialect.H2) {
+      execution.evidence.addDoubt(
+          "it writes on a read-only connection, which the database may refuse");
+    }
     applyIsolation(sql, reach);
     execution.beforeStatement(this, command, reach);
     Table table = Table.of(database, sql.table());

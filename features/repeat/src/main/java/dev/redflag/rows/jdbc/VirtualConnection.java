@@ -25,6 +25,11 @@ final class VirtualConnection implements InvocationHandler {
 
   private @Nullable Connection successor;
 
+  /** Whether a JTA transaction decides about the commit. */
+  private volatile boolean isEnlisted;
+
+  private volatile boolean hadAutoCommit;
+
   /** Creates a connection in place of the one that the opener would return. */
   VirtualConnection(Loan loan, Loan.Source source, SqlSupplier<Connection> opener) {
     this.loan = loan;
@@ -97,6 +102,36 @@ final class VirtualConnection implements InvocationHandler {
         visible, key -> new Transaction(caller, this, state, opener == null));
   }
 
+  /** Joins a JTA transaction. Until that completes, closing the connection keeps its work. */
+  void enlist() {
+    if (!isEnlisted) {
+      isEnlisted = true;
+      hadAutoCommit = state.autoCommit;
+      state.autoCommit = false;
+    }
+  }
+
+  /** Ends the JTA transaction, and returns true. */
+  boolean complete(boolean commits) throws SQLException {
+    try {
+      if (commits) {
+        transaction().commit();
+      } else {
+        transaction().rollback();
+      }
+      return true;
+    } finally {
+      isEnlisted = false;
+      state.autoCommit = hadAutoCommit;
+    }
+  }
+
+  /** Returns the connection as a new handle, after the program may have closed an earlier one. */
+  Connection reopen() {
+    state.isClosed = false;
+    return visible;
+  }
+
   private @Nullable Object call(Method method, @Nullable Object[] arguments) throws SQLException {
     Transaction transaction = transaction();
     ConnectionState settings = transaction.state;
@@ -104,6 +139,11 @@ final class VirtualConnection implements InvocationHandler {
       settings.remember(new Invocation(method, arguments));
     }
     Object argument = arguments.length == 0 ? null : arguments[0];
+    if (isEnlisted
+        && (method.getName().equals("commit")
+            || (method.getName().equals("setAutoCommit") && Boolean.TRUE.equals(argument)))) {
+      throw new SQLException("a connection in a JTA transaction cannot commit");
+    }
     switch (method.getName()) {
       case "commit" -> transaction.commit();
       case "rollback" -> {
@@ -115,7 +155,9 @@ final class VirtualConnection implements InvocationHandler {
       }
       case "close", "abort" -> {
         settings.isClosed = true;
-        transaction.rollback();
+        if (!isEnlisted) {
+          transaction.rollback();
+        }
       }
       case "setAutoCommit" -> {
         settings.autoCommit = Boolean.TRUE.equals(argument);

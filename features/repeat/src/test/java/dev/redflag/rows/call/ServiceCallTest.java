@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.repeat.shared.CodeRoles;
 import java.io.InputStream;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -51,6 +53,31 @@ class ServiceCallTest {
     void greet(Object argument) {}
   }
 
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Transactional {
+    boolean readOnly() default false;
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @Transactional
+  @interface Writing {}
+
+  interface Management<T> {
+    @Transactional
+    void change(T value) throws SQLException;
+  }
+
+  @Transactional(readOnly = true)
+  static class Prices implements Management<Price> {
+    @Override
+    public void change(Price value) {}
+
+    public void change(String overload) {}
+
+    @Writing
+    public void composed(Object argument) {}
+  }
+
   private final CodeRoles roles = new CodeRoles(NamePattern.of(""));
 
   @BeforeEach
@@ -73,9 +100,26 @@ class ServiceCallTest {
 
   @Test
   void onlyACallThatReachesADatabaseThroughItsObjectsIsRehearsed() {
-    assertThat(call(new JdbcStore(), "buy", "").whyNoCandidate()).isNull();
-    assertThat(call(new JdbcStore(), "greet", "").whyNoCandidate()).contains("cannot follow");
-    assertThat(call(new FakeStore(), "buy", "").whyNoCandidate()).contains("cannot follow");
+    assertThat(call(new JdbcStore(), "buy", "").whyNoCandidate(false)).isNull();
+    assertThat(call(new JdbcStore(), "greet", "").whyNoCandidate(false)).contains("cannot follow");
+    assertThat(call(new FakeStore(), "buy", "").whyNoCandidate(false)).contains("cannot follow");
+  }
+
+  private static boolean isReadOnly(String signature) {
+    return SpringTransactions.isReadOnly(TransactionMarks.of(Prices.class, signature));
+  }
+
+  @Test
+  void theAnnotationOfAnOverriddenMethodPrecedesThatOfTheClass() {
+    assertThat(isReadOnly("change(Ljava/lang/Object;)V")).isFalse();
+    assertThat(isReadOnly("change(Ldev/redflag/rows/call/ServiceCallTest$Price;)V")).isFalse();
+    assertThat(isReadOnly("composed(Ljava/lang/Object;)V")).isFalse();
+    assertThat(isReadOnly("change(Ljava/lang/String;)V")).isTrue();
+  }
+
+  @Test
+  void aMethodThatHasWrittenIsACandidateWhateverItsCodeShows() {
+    assertThat(call(new FakeStore(), "buy", "").whyNoCandidate(true)).isNull();
   }
 
   @Test

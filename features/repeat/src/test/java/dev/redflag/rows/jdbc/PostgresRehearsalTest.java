@@ -58,6 +58,17 @@ class PostgresRehearsalTest extends RehearsalContract {
   }
 
   @Test
+  void aRaceOnAReadOnlyConnectionIsOnlySuspected() throws SQLException {
+    Rehearsal.Result result =
+        rehearse(
+            connection -> {
+              connection.setReadOnly(true);
+              like(connection);
+            });
+    assertThat(onlyRace(result, RowPattern.LOST_UPDATE, "club").doubt()).contains("read-only");
+  }
+
+  @Test
   void aDeferredConstraintIsRespected() throws SQLException {
     setUp("alter table guest add unique (name) deferrable initially deferred");
     assertSilent(rehearse(c -> enrol(c, "name")));
