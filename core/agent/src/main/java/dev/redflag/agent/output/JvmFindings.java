@@ -2,11 +2,14 @@ package dev.redflag.agent.output;
 
 import dev.redflag.agent.context.FindingContexts;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Races.Tally;
+import dev.redflag.runtime.thread.TestCase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +41,10 @@ public final class JvmFindings {
 
   /** Adds an occurrence of a race, and returns its finding with a count of 0. */
   Finding add(RaceRecord record) {
+    Finding known = seen(Findings.idOf(record));
+    if (known != null && isSettled(known) && addsNothing(record, known)) {
+      return known.withCount(0);
+    }
     Finding ofRecord = suppressions.apply(contexts.findingOf(record));
     // A suppression can name a field inside a JDK object, or the object.
     Finding finding =
@@ -47,6 +54,45 @@ public final class JvmFindings {
       seen.merge(finding.id(), finding, Findings::merge);
     }
     return finding;
+  }
+
+  /**
+   * Returns true for a proved race on a field between two lines of the project. Other callers of
+   * these lines cannot change whose race it is.
+   */
+  private static boolean isSettled(Finding finding) {
+    FindingContext context = finding.context();
+    return (finding.kind() == Finding.Kind.FIELD || finding.kind() == Finding.Kind.STATIC)
+        && finding.confidence() == Finding.Confidence.PROVED
+        && finding.level() == 0
+        && context.evidence() == null
+        && context.root() == null
+        && finding.accesses().stream().allMatch(JvmFindings::isInProject);
+  }
+
+  private static boolean isInProject(FindingAccess access) {
+    return !access.stack().isEmpty()
+        && access.stack().get(0).equals(access.context().projectFrame());
+  }
+
+  /** A line such as {@code count++} has several races, which need only one analysis. */
+  private static boolean addsNothing(RaceRecord record, Finding known) {
+    return record.evidence() == null
+        && record.sharedPath() == null
+        && hasNoBetterStack(record, known.earlier())
+        && known.tests().equals(record.attribution().tests().stream().map(TestCase::name).toList())
+        && Findings.classOf(record).compareTo(known.raceClass()) >= 0;
+  }
+
+  private static boolean hasNoBetterStack(RaceRecord record, FindingAccess known) {
+    return known.wholeStack()
+        || (!record.earlier().wholeStack()
+            && (known.stack().size() > 1 || record.earlier().stack().length <= 1));
+  }
+
+  /** Returns the finding that earlier records with this id have become, if it has their id. */
+  private synchronized @Nullable Finding seen(String recordId) {
+    return recordId.equals(findingIds.get(recordId)) ? seen.get(recordId) : null;
   }
 
   /** Adds a finding of another JVM. */

@@ -56,6 +56,11 @@ public final class Findings {
         FindingContext.UNKNOWN.withDoubt(record.doubt()));
   }
 
+  /** Returns the pattern of a record's finding, unless the record has evidence. */
+  public static RaceClass classOf(RaceRecord record) {
+    return Classifier.classify(record).raceClass();
+  }
+
   /** Returns the id of a record's finding. */
   public static String idOf(RaceRecord record) {
     String id = FindingId.of(record.variable(), record.current().site(), record.earlier().site());
