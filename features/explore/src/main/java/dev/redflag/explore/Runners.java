@@ -1,6 +1,6 @@
 package dev.redflag.explore;
 
-import dev.redflag.explore.frameworks.ExploredFrameworks;
+import dev.redflag.agent.mode.frameworks.launch.TestLauncher;
 import dev.redflag.explore.program.ProgramExplorer;
 import dev.redflag.explore.runtime.hook.Takeover;
 import dev.redflag.explore.tests.ControlledTests;
@@ -21,7 +21,7 @@ record Runners(ProgramExplorer program, ControlledTests tests) implements Takeov
   private static ControlledTests testsOf(ControlledJvm jvm) {
     WorkerChannel channel = jvm.channel();
     if (channel != null) {
-      return new WorkerTests(jvm, channel, ExploredFrameworks::launcherOf);
+      return new WorkerTests(jvm, channel, TestLauncher::forWorker);
     }
     return (jvm.results().options().inPlace() && jvm.steering() == null)
         ? new InPlaceTests(jvm)

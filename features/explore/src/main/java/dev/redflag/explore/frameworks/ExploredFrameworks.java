@@ -3,9 +3,9 @@ package dev.redflag.explore.frameworks;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.frameworks.launch.PlatformLauncher;
 import dev.redflag.explore.tests.ControlledTests;
 import dev.redflag.explore.tests.InPlaceTests;
-import dev.redflag.explore.tests.TestLauncher;
 import dev.redflag.instrument.tests.InterceptionPoint;
 import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +19,6 @@ public final class ExploredFrameworks implements FrameworkAdapter.Factory {
     if (tests instanceof InPlaceTests) {
       System.setProperty(PlatformLauncher.PARALLEL, "false");
     }
-  }
-
-  /** Returns a new launcher for the framework that a test's id names. */
-  public static TestLauncher launcherOf(String framework) {
-    return switch (Framework.valueOf(framework)) {
-      case JUPITER -> new PlatformLauncher();
-      case JUNIT4 -> new Junit4Launcher();
-      default -> new TestNgLauncher();
-    };
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.context.CodeLocation;
+import dev.redflag.agent.mode.frameworks.launch.JvmArguments;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -17,14 +17,9 @@ import dev.redflag.explore.worker.Supervisor;
 import dev.redflag.explore.worker.Target;
 import dev.redflag.explore.worker.Worker;
 import dev.redflag.explore.worker.WorkerCommand;
-import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.redflag.ExploreMain;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -223,29 +218,16 @@ final class ClassWorkers {
   private Worker start(Job job) throws IOException {
     Class<?> type = Objects.requireNonNull(job.test.type());
     List<String> main = new ArrayList<>(type.desiredAssertionStatus() ? List.of("-ea") : List.of());
-    main.addAll(List.of("-cp", classPathOf(type), ExploreMain.class.getName()));
+    main.addAll(
+        List.of(
+            "-cp",
+            JvmArguments.classPathOf(type.getClassLoader(), classPath),
+            ExploreMain.class.getName()));
     WorkerCommand command = results.command(main, job.context.properties(), new byte[0]);
     return Worker.start(
         job.test.mark().weakMemory() ? command.withWeakMemory() : command,
         reports::add,
         supervisor);
-  }
-
-  /**
-   * Returns this JVM's class path, and that of the loaders that a runner has created for a class.
-   */
-  private String classPathOf(Class<?> type) {
-    Deque<String> entries = new ArrayDeque<>();
-    for (ClassLoader loader = type.getClassLoader(); loader != null; loader = loader.getParent()) {
-      URL[] urls = loader instanceof URLClassLoader known ? known.getURLs() : new URL[0];
-      for (int i = urls.length - 1; i >= 0; i--) {
-        if (urls[i].getProtocol().equals("file")) {
-          entries.addFirst(CodeLocation.fileOf(urls[i]).getPath());
-        }
-      }
-    }
-    entries.addFirst(classPath.isEmpty() ? "." : classPath);
-    return String.join(File.pathSeparator, entries);
   }
 
   /** Reports that a test starts, which ends any class that does not contain it. */

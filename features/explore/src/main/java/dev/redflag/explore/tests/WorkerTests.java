@@ -1,12 +1,13 @@
 package dev.redflag.explore.tests;
 
+import dev.redflag.agent.mode.frameworks.launch.TestLauncher;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
-import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.search.CapturedOutput;
+import dev.redflag.explore.tests.ControlledTests.Admission;
 import dev.redflag.explore.worker.ControlledJvm;
 import dev.redflag.explore.worker.Reply;
 import dev.redflag.explore.worker.Request;
@@ -65,7 +66,7 @@ public final class WorkerTests extends ControlledTests {
     firstFailure = launcher::firstFailure;
     jvm.project().setSubject(wanted().name());
     try {
-      launcher.run(Reflective.load(runningClass), target().parameters());
+      launcher.run(List.of(runningClass), target().parameters());
       return null;
     } catch (InvocationTargetException e) {
       return e.getCause();

@@ -1,6 +1,7 @@
 package dev.redflag.explore.worker;
 
 import com.google.gson.Gson;
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
@@ -38,6 +39,9 @@ public final class Worker implements OtherJvm {
   /** The exit status of a worker in which Redflag has failed. */
   public static final int INTERNAL_ERROR = 70;
 
+  /** A process that was killed, or has crashed, ends with this status plus the signal. */
+  private static final int SIGNALLED = 128;
+
   /** The time for a worker to start and to run the set-up of a test class. */
   private static final long START_MILLIS = 120_000;
 
@@ -53,6 +57,10 @@ public final class Worker implements OtherJvm {
   private final Consumer<Run> reports;
   private final Supervisor supervisor;
   private final Gson gson = new Gson();
+
+  /** Whether a worker that is killed breaks the run, as in a step of a deep search. */
+  private boolean mustSurvive;
+
   private int requests;
 
   private int lastFindings;
@@ -81,6 +89,7 @@ public final class Worker implements OtherJvm {
     try {
       Worker worker =
           new Worker(directory, command.prepare(directory).start(), reports, supervisor);
+      worker.mustSurvive = command.options().containsKey(Option.DEEP);
       worker.send(command.allProperties());
       return worker;
     } catch (IOException e) {
@@ -160,7 +169,10 @@ public final class Worker implements OtherJvm {
     }
     String why = alive ? null : "its JVM ended with status " + process.exitValue() + endOfLog();
     SearchResult result = unfinished(name, last, request, why);
-    if (!alive && process.exitValue() == INTERNAL_ERROR) {
+    if (!alive
+        && !isClosed
+        && (process.exitValue() == INTERNAL_ERROR
+            || (mustSurvive && process.exitValue() > SIGNALLED))) {
       RunNotices.add(Notice.Kind.INCOMPLETE, "an exploration failed: " + why + ".");
     } else if (!alive && result.test().isExplored()) {
       RunNotices.add(Notice.Kind.WARNING, "a search of " + name + " was cut off: " + why + ".");

@@ -1,11 +1,10 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.agent.mode.frameworks.launch.JvmArguments;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -15,7 +14,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,13 +34,6 @@ public record WorkerCommand(
     List<String> main,
     Map<String, String> properties,
     byte[] input) {
-
-  /** The arguments that open a port, write a file, or belong to the launch of this JVM. */
-  private static final Pattern OWN_ARGUMENT =
-      Pattern.compile(
-          "(?s)-agentlib:jdwp.*|-Xrunjdwp.*|-Xdebug|-javaagent:[^=]*(?i:jacoco|coverage|kover|idea_rt|debugger-agent)[^/\\\\=]*(=.*)?"
-              + "|-D(redflag\\.|com\\.sun\\.management\\.|jdk\\.module\\.main|java\\.io\\.tmpdir=|java\\.class\\.path=).*"
-              + "|-XX:(StartFlightRecording|ArchiveClassesAtExit|\\+HeapDumpOn).*|-Xlog.*|exit|abort|vfprintf");
 
   private static final Pattern PATH_ARGUMENT =
       Pattern.compile("(?s)--(module-path|patch-module)=.*");
@@ -65,10 +56,6 @@ public record WorkerCommand(
           Option.JOBS,
           Option.DISABLED_TESTS,
           Option.BACKGROUND_REPORTS);
-
-  /** The JVM has added the content of these variables to its arguments. */
-  private static final Set<String> ARGUMENT_VARIABLES =
-      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   /** Returns this command for a worker whose reads may be stale. */
   public WorkerCommand withWeakMemory() {
@@ -101,7 +88,7 @@ public record WorkerCommand(
       boolean ofJvm = i < arguments.size() - main.size();
       if ((classPath >= 0 && (i == classPath || i == classPath + 1))
           || (ofJvm && PATH_ARGUMENT.matcher(argument).matches())) {
-        paths.append(quoted(argument)).append('\n');
+        paths.append(JvmArguments.quoted(argument)).append('\n');
       } else {
         command.add(argument);
       }
@@ -112,7 +99,7 @@ public record WorkerCommand(
     builder
         .environment()
         .keySet()
-        .removeIf(name -> ARGUMENT_VARIABLES.contains(name) || isOption(name));
+        .removeIf(name -> JvmArguments.VARIABLES.contains(name) || isOption(name));
     return builder.redirectErrorStream(true).redirectOutput(directory.log().toFile());
   }
 
@@ -121,7 +108,7 @@ public record WorkerCommand(
     Map<String, String> all = new HashMap<>();
     for (String argument : VM.getRuntimeArguments()) {
       if (argument.startsWith("-D")
-          && isShared(argument)
+          && JvmArguments.isShared(argument)
           && !EARLY_PROPERTY.matcher(argument).matches()) {
         String[] parts = argument.substring("-D".length()).split("=", 2);
         all.put(parts[0], parts.length == 2 ? parts[1] : "");
@@ -137,10 +124,7 @@ public record WorkerCommand(
   }
 
   private List<String> arguments(WorkerDirectory directory) throws IOException {
-    Path agent =
-        ((AgentLoader) Objects.requireNonNull(WorkerCommand.class.getClassLoader()))
-            .file()
-            .toPath();
+    Path agent = JvmArguments.agentJar();
     // A search is too short for C2 to pay off. This comes first, so that the user's flags win.
     List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
     String flag = AgentFlag.of(AgentFlag.usableJar(agent, directory.path()), directory.path());
@@ -148,18 +132,19 @@ public record WorkerCommand(
     // them.
     boolean hasOtherAgent =
         Stream.of(VM.getRuntimeArguments())
-            .filter(WorkerCommand::isShared)
+            .filter(JvmArguments::isShared)
             .anyMatch(
-                argument -> argument.startsWith("-javaagent:") && !isRedflag(argument, agent));
+                argument ->
+                    argument.startsWith("-javaagent:") && !JvmArguments.loadsRedflag(argument));
     for (String argument : VM.getRuntimeArguments()) {
       boolean canWait =
           argument.startsWith("-D")
               && !hasOtherAgent
               && !EARLY_PROPERTY.matcher(argument).matches();
-      boolean redflag = argument.startsWith("-javaagent:") && isRedflag(argument, agent);
+      boolean redflag = JvmArguments.loadsRedflag(argument);
       if (redflag && !arguments.contains(flag)) {
         arguments.add(flag); // The order of agents decides what each of them sees.
-      } else if (!redflag && !canWait && isShared(argument)) {
+      } else if (!redflag && !canWait && JvmArguments.isShared(argument)) {
         arguments.add(argument);
       }
     }
@@ -172,21 +157,5 @@ public record WorkerCommand(
         "-XX:+PerfDisableSharedMem"); // A killed JVM would leave its arguments in that file.
     arguments.addAll(main);
     return arguments;
-  }
-
-  /** Returns true if a worker gets this argument of the JVM that starts it. */
-  static boolean isShared(String argument) {
-    return !OWN_ARGUMENT.matcher(argument).matches();
-  }
-
-  private static boolean isRedflag(String argument, Path agent) {
-    String jar = argument.substring("-javaagent:".length()).split("=", 2)[0];
-    return new File(jar).getName().equals(agent.toFile().getName()) || jar.endsWith("redflag.jar");
-  }
-
-  /** Quotes a word for an argument file. */
-  static String quoted(String word) {
-    String escaped = word.replace("\\", "\\\\").replace("\"", "\\\"");
-    return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
   }
 }

@@ -2,6 +2,7 @@ package dev.redflag.explore.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.mode.frameworks.launch.JvmArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +19,7 @@ class WorkerCommandTest {
         "-Xlog:gc:file=gc.log"
       })
   void whatOnlyOneJvmMayHaveIsDropped(String argument) {
-    assertThat(WorkerCommand.isShared(argument)).isFalse();
+    assertThat(JvmArguments.isShared(argument)).isFalse();
   }
 
   @ParameterizedTest
@@ -31,12 +32,12 @@ class WorkerCommandTest {
         "-Dapp.name=redflag.demo"
       })
   void everythingElseIsPassedOn(String argument) {
-    assertThat(WorkerCommand.isShared(argument)).isTrue();
+    assertThat(JvmArguments.isShared(argument)).isTrue();
   }
 
   @Test
   void aWordSurvivesAnArgumentFile() {
-    assertThat(WorkerCommand.quoted("-Da=C:\\my \"x\"\n"))
+    assertThat(JvmArguments.quoted("-Da=C:\\my \"x\"\n"))
         .isEqualTo("\"-Da=C:\\\\my \\\"x\\\"\\n\"");
   }
 }

@@ -1,22 +1,23 @@
-package dev.redflag.explore.frameworks;
+package dev.redflag.agent.mode.frameworks.launch;
 
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.explore.tests.TestLauncher;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a class with JUnit 4, which also runs the tests of JUnit 3. */
+/** Runs classes with JUnit 4, which also runs the tests of JUnit 3. */
 final class Junit4Launcher implements TestLauncher {
 
   private @Nullable Object result;
 
   @Override
-  public void run(Class<?> type, Map<String, String> parameters)
+  public void run(List<String> classes, Map<String, String> parameters)
       throws ReflectiveOperationException {
-    result =
-        Reflective.get(
-            Reflective.create("org.junit.runner.JUnitCore"), "run", (Object) new Class<?>[] {type});
+    Class<?>[] types = new Class<?>[classes.size()];
+    for (int i = 0; i < types.length; i++) {
+      types[i] = Reflective.load(classes.get(i));
+    }
+    result = Reflective.get(Reflective.create("org.junit.runner.JUnitCore"), "run", (Object) types);
   }
 
   @Override

@@ -1,7 +1,6 @@
-package dev.redflag.explore.frameworks;
+package dev.redflag.agent.mode.frameworks.launch;
 
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.explore.tests.TestLauncher;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a class with TestNG. */
+/** Runs classes with TestNG. */
 final class TestNgLauncher implements TestLauncher {
 
   private @Nullable Object listener;
@@ -26,7 +25,7 @@ final class TestNgLauncher implements TestLauncher {
   }
 
   @Override
-  public void run(Class<?> type, Map<String, String> parameters)
+  public void run(List<String> classes, Map<String, String> parameters)
       throws ReflectiveOperationException {
     Object testNg =
         Reflective.load("org.testng.TestNG").getConstructor(boolean.class).newInstance(false);
@@ -37,10 +36,15 @@ final class TestNgLauncher implements TestLauncher {
         Reflective.load("org.testng.xml.XmlTest")
             .getConstructor(suite.getClass())
             .newInstance(suite);
-    Object xmlClass =
-        Reflective.load("org.testng.xml.XmlClass").getConstructor(Class.class).newInstance(type);
+    List<Object> xmlClasses = new ArrayList<>();
+    for (String name : classes) {
+      xmlClasses.add(
+          Reflective.load("org.testng.xml.XmlClass")
+              .getConstructor(Class.class)
+              .newInstance(Reflective.load(name)));
+    }
     Reflective.call(suite, "setParameters", new HashMap<>(parameters));
-    Reflective.call(test, "setXmlClasses", new ArrayList<>(List.of(xmlClass)));
+    Reflective.call(test, "setXmlClasses", xmlClasses);
     Reflective.call(testNg, "setXmlSuites", new ArrayList<>(List.of(suite)));
     Method addListener = listenerMethodOf(testNg.getClass());
     addListener.invoke(testNg, results);

@@ -1,18 +1,26 @@
-package dev.redflag.explore.frameworks;
+package dev.redflag.agent.mode.frameworks.launch;
 
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.explore.tests.TestLauncher;
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a class with Jupiter. */
-final class PlatformLauncher implements TestLauncher {
-  static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+/** Runs classes on the JUnit Platform, one test at a time. */
+public final class PlatformLauncher implements TestLauncher {
+  public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+
   private static final String PLATFORM = "org.junit.platform.";
 
+  private final List<String> engineIds;
+  private final boolean hasListeners;
   private @Nullable Object listener;
+
+  PlatformLauncher(List<String> engineIds, boolean hasListeners) {
+    this.engineIds = engineIds;
+    this.hasListeners = hasListeners;
+  }
 
   @Override
   public @Nullable Throwable firstFailure() {
@@ -21,27 +29,35 @@ final class PlatformLauncher implements TestLauncher {
   }
 
   @Override
-  public void run(Class<?> type, Map<String, String> parameters)
+  public void run(List<String> classes, Map<String, String> parameters)
       throws ReflectiveOperationException {
-    Object selector =
-        Reflective.load(PLATFORM + "engine.discovery.DiscoverySelectors")
-            .getMethod("selectClass", Class.class)
-            .invoke(null, type);
+    List<Object> selectors = new ArrayList<>();
+    for (String name : classes) {
+      selectors.add(
+          Reflective.load(PLATFORM + "engine.discovery.DiscoverySelectors")
+              .getMethod(name.startsWith("[") ? "selectUniqueId" : "selectClass", String.class)
+              .invoke(null, name));
+    }
     Object engines =
         Reflective.load(PLATFORM + "launcher.EngineFilter")
             .getMethod("includeEngines", List.class)
-            .invoke(null, List.of("junit-jupiter"));
+            .invoke(null, engineIds);
     Object builder =
         Reflective.load(PLATFORM + "launcher.core.LauncherDiscoveryRequestBuilder")
             .getMethod("request")
             .invoke(null);
-    Reflective.call(builder, "selectors", List.of(selector));
+    Reflective.call(builder, "selectors", selectors);
     Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", engines));
     Reflective.call(builder, "configurationParameters", parameters);
     Reflective.call(builder, "configurationParameter", PARALLEL, "false");
     Object summary = Reflective.create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
     listener = summary;
-    Object launcher = launcherWithoutListeners();
+    Object launcher =
+        hasListeners
+            ? Reflective.load(PLATFORM + "launcher.core.LauncherFactory")
+                .getMethod("create")
+                .invoke(null)
+            : launcherWithoutListeners();
     Class<?> request = Reflective.load(PLATFORM + "launcher.LauncherDiscoveryRequest");
     Object listeners = arrayOf(PLATFORM + "launcher.TestExecutionListener", summary);
     Reflective.load(PLATFORM + "launcher.Launcher")
