@@ -1,5 +1,6 @@
 package dev.redflag.report.folder;
 
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.html.HtmlReport;
@@ -32,6 +33,13 @@ public final class ReportFolder {
    */
   public static void write(Run run, FailurePolicy policy, SourceRoots sources, Path folder)
       throws IOException {
+    write(run, null, policy, sources, folder);
+  }
+
+  /** Writes the files, and starts the first page with the answer of a search, unless it is null. */
+  public static void write(
+      Run run, Digest digest, FailurePolicy policy, SourceRoots sources, Path folder)
+      throws IOException {
     Files.createDirectories(folder);
     JsonReport.write(run, folder.resolve(JSON));
     try (Writer out = WellFormedWriter.open(folder.resolve(SARIF))) {
@@ -40,7 +48,7 @@ public final class ReportFolder {
     try (Writer out = WellFormedWriter.open(folder.resolve(JUNIT))) {
       JunitReport.write(run, policy, out);
     }
-    HtmlReport.write(run, policy, sources, folder);
+    HtmlReport.write(run, digest, policy, sources, folder);
   }
 
   /** Deletes the files that state a run's result, so that they cannot pass for a later run's. */

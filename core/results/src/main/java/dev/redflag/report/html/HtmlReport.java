@@ -1,6 +1,7 @@
 package dev.redflag.report.html;
 
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
@@ -36,13 +37,15 @@ public final class HtmlReport {
   private static final int MAX_FINDINGS = 5_000;
 
   private final Run run;
+  private final Digest digest;
   private final FailurePolicy policy;
   private final SourceRoots sources;
   private final List<RaceGroup> groups;
   private final Overview overview;
   private final Map<RaceGroup, Integer> positions = new IdentityHashMap<>();
 
-  private HtmlReport(Run run, FailurePolicy policy, SourceRoots sources) {
+  private HtmlReport(Run run, Digest digest, FailurePolicy policy, SourceRoots sources) {
+    this.digest = digest;
     this.policy = policy;
     this.run = run;
     this.sources = sources;
@@ -59,7 +62,14 @@ public final class HtmlReport {
    */
   public static void write(Run run, FailurePolicy policy, SourceRoots sources, Path folder)
       throws IOException {
-    HtmlReport report = new HtmlReport(run, policy, sources);
+    write(run, null, policy, sources, folder);
+  }
+
+  /** Writes the pages, and starts the first with the answer of a search, unless it is null. */
+  public static void write(
+      Run run, Digest digest, FailurePolicy policy, SourceRoots sources, Path folder)
+      throws IOException {
+    HtmlReport report = new HtmlReport(run, digest, policy, sources);
     for (int page = 0; page < report.pages(); page++) {
       try (Writer out = WellFormedWriter.open(folder.resolve(name(page)))) {
         report.page(page, new Html(out));
@@ -107,6 +117,9 @@ public final class HtmlReport {
               + groups.size()
               + " races; redflag.json has all.");
     }
+    if (page == 0 && digest != null) {
+      DigestSection.write(digest, this::link, html);
+    }
     if (page == 0) {
       Totals.write(run, open, html);
     }
@@ -148,6 +161,14 @@ public final class HtmlReport {
       new SharingSection(sources, html).write(run.coverage().sharing(), run.scan());
     }
     html.markup("</main>\n").end(!groups.isEmpty() || !run.failures().isEmpty());
+  }
+
+  private String link(String id) {
+    return groups.stream()
+        .filter(group -> group.findings().stream().anyMatch(finding -> finding.id().equals(id)))
+        .findFirst()
+        .map(this::link)
+        .orElse("#" + id);
   }
 
   private String link(RaceGroup group) {

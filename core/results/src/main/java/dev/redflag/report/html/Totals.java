@@ -39,7 +39,11 @@ final class Totals {
           others == 1 ? "finding does not fail the run" : "findings do not fail the run",
           false);
     }
-    if (run.rehearsals() != null) {
+    if (run.rehearsals() != null
+        && run.rehearsals().methods().isEmpty()
+        && run.rowRaces().isEmpty()) {
+      tile(html, "rows", "–", "no writing method was rehearsed", false);
+    } else if (run.rehearsals() != null) {
       long rows = run.openRowRaces().stream().filter(RowRace::isProved).count();
       tile(
           html,

@@ -1,0 +1,72 @@
+package dev.redflag.analysis.run;
+
+import dev.redflag.analysis.finding.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The short answer of a search for bugs. The console ends with it, and the HTML report starts with
+ * it.
+ *
+ * @param entries one for each bug, with the strongest evidence first
+ * @param remarks sentences that follow the entries
+ * @param checked sentences that say how far the search got
+ * @param notChecked sentences that say what it left out, and why
+ */
+@NullMarked
+public record Digest(
+    List<Entry> entries, List<String> remarks, List<String> checked, List<String> notChecked) {
+  /**
+   * One bug.
+   *
+   * @param id the id of the result that stands for it
+   * @param label the strength of its evidence
+   * @param location a stack frame of the project; may be empty
+   * @param command what repeats it in a shell
+   */
+  public record Entry(
+      String id,
+      String label,
+      String subject,
+      String location,
+      List<String> sentences,
+      String command) {}
+
+  /** Returns the sentence above the entries. */
+  public String heading() {
+    return entries.isEmpty()
+        ? "Found no bug to report in what was checked."
+        : "Found, with the strongest evidence first:";
+  }
+
+  /** Returns the lines for the console, which end with the entries. */
+  public String text() {
+    List<String> lines = new ArrayList<>(List.of(""));
+    addSection("Checked:", checked, lines);
+    addSection("Not checked:", notChecked, lines);
+    lines.add(heading());
+    String indent = " ".repeat(5);
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      lines.add("%3d. %s: %s".formatted(i + 1, entry.label, entry.subject));
+      if (!entry.location.isEmpty()) {
+        lines.add(indent + "at " + entry.location);
+      }
+      entry.sentences.forEach(sentence -> lines.add(indent + sentence));
+      lines.add(indent + "Repeat: " + entry.command);
+    }
+    lines.addAll(remarks);
+    lines.add("");
+    return lines.stream().map(line -> Printable.of(line) + '\n').collect(Collectors.joining());
+  }
+
+  private static void addSection(String title, List<String> sentences, List<String> lines) {
+    if (!sentences.isEmpty()) {
+      lines.add(title);
+      sentences.forEach(sentence -> lines.add("  " + sentence));
+      lines.add("");
+    }
+  }
+}
