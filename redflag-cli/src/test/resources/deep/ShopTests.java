@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,47 @@ class ShopTests {
         ProcessHandle.current().parent().orElseThrow().destroy();
         new Semaphore(0).acquireUninterruptibly();
       }
+    }
+  }
+
+  static class Quiet {
+    @Test
+    void sells() {
+      new Shop.Tickets().sell();
+    }
+  }
+
+  /** Crashes a worker of exploration. */
+  static class Crashing {
+    @Test
+    void sells() throws Exception {
+      if (System.getProperty("java.io.tmpdir").contains("redflag-worker")) {
+        var field = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+        field.setAccessible(true);
+        field
+            .getType()
+            .getMethod("putAddress", long.class, long.class)
+            .invoke(field.get(null), 0L, 0L);
+      }
+      Thread other = new Thread(new Shop.Tickets()::sell);
+      other.start();
+      other.join();
+    }
+  }
+
+  /** Waits for an interrupt when it is rehearsed. */
+  static class Stuck {
+    @Test
+    void waits() throws Exception {
+      Shop.Lockers.open().createStatement().close();
+      if (!log("waits")) {
+        new CountDownLatch(1).await();
+      }
+    }
+
+    @AfterAll
+    static void tearDown() throws Exception {
+      log("tear-down");
     }
   }
 }

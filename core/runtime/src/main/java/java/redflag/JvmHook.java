@@ -13,17 +13,26 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class JvmHook {
+  /** The flag of a method that any thread has entered. */
+  public static final int ENTERED = 1;
+
+  /** The flag of a method that a thread other than the test's has entered. */
+  public static final int ENTERED_BESIDE_TEST = 2;
+
   private static volatile @Nullable HaltListener beforeHalt;
 
   private static volatile @Nullable OutputListener output;
 
   /** Set before any class with {@link #onEntry} is loaded. */
-  private static boolean[] entered = {};
+  private static byte[] entered = {};
+
+  /** Not volatile: a stale value only changes the order in which tests are repeated. */
+  private static @Nullable Thread testThread;
 
   private JvmHook() {}
 
   /** Sets the listener for output, and the array in which entered methods are marked. */
-  public static void watch(OutputListener listener, boolean[] marks) {
+  public static void watch(OutputListener listener, byte[] marks) {
     entered = marks;
     output = listener;
   }
@@ -37,10 +46,36 @@ public final class JvmHook {
     }
   }
 
+  /** Called before a file is opened, moved or deleted. */
+  @Hidden
+  public static void onFile(String method, @Nullable Object file, @Nullable Object detail)
+      throws Exception {
+    OutputListener listener = output;
+    if (listener != null && file != null && !Threads.current().inRuntime) {
+      listener.onFile(method, file, detail);
+    }
+  }
+
+  /** Called before an SQL statement is prepared or executed. */
+  @Hidden
+  public static void onStatement(@Nullable String sql) {
+    OutputListener listener = output;
+    if (listener != null && sql != null && !Threads.current().inRuntime) {
+      listener.onStatement(sql);
+    }
+  }
+
+  /** Notes that the current thread starts a test or its set-up. */
+  public static void onTestStart() {
+    testThread = Thread.currentThread();
+  }
+
   /** Called at the start of a method. The test avoids a write to a shared cache line. */
+  @SuppressWarnings("ReferenceEquality") // A subclass of Thread may override equals.
   public static void onEntry(int mark) {
-    if (!entered[mark]) {
-      entered[mark] = true;
+    int flags = Thread.currentThread() == testThread ? ENTERED : (ENTERED | ENTERED_BESIDE_TEST);
+    if ((entered[mark] & flags) != flags) {
+      entered[mark] = (byte) (entered[mark] | flags);
     }
   }
 

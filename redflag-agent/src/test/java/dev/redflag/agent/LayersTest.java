@@ -92,6 +92,8 @@ class LayersTest {
           .orShould()
           .haveSimpleName("JvmHook")
           .orShould()
+          .haveSimpleName("AgentMain")
+          .orShould()
           .haveSimpleName("SiteHook")
           .orShould()
           .haveSimpleName("EscapeHook")

@@ -11,6 +11,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +61,27 @@ class DeepIT {
     for (String name : testClasses) {
       words.add("--select-class=shop.ShopTests$" + name);
     }
+    return redflag(words);
+  }
+
+  /** Lets a shell split each printed command, and runs it. */
+  private List<Outcome> pasteRepeats(Outcome deep) throws IOException {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (String line :
+        deep.stderr().lines().filter(each -> each.contains("Repeat: redflag ")).toList()) {
+      Process shell =
+          new ProcessBuilder("sh", "-c", "printf '%s\\n' " + line.split("Repeat: redflag ", 2)[1])
+              .start();
+      outcomes.add(
+          redflag(
+              new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                  .lines()
+                  .toList()));
+    }
+    return outcomes;
+  }
+
+  private Outcome redflag(List<String> words) throws IOException {
     return ForkedJvm.of(Jdk.running())
         .in(directory)
         .isolated()
@@ -86,16 +108,51 @@ class DeepIT {
         .containsSubsequence("step 1 of 5", "step 2", "step 3", "step 4", "step 5 of 5", " left.")
         .containsSubsequence(
             "1. Harm shown: shop.ShopTests$Sales#sellsOnce",
-            "Repeat: redflag run --replay=",
+            "Repeat: redflag run --allowed-hosts=db.test --replay=",
             "2. Harm shown: shop.Shop$Lockers.rent on the table rental",
             "Repeat: redflag run --allowed-hosts=db.test --rows --",
             "3. Proved race: shop.Shop.FORMAT",
             "at shop.Shop.year(Shop.java:18)",
-            "Repeat: redflag run --twins --")
+            "Repeat: redflag run --allowed-hosts=db.test --twins --")
         .doesNotContain("  4. ", "WARNING: DATA RACE");
     assertThat(report().failures()).hasSize(1);
     assertThat(report().rowRaces()).hasSize(1);
     assertThat(report().findings()).anyMatch(finding -> !finding.isInDependency());
+    List<Outcome> repeats = pasteRepeats(outcome);
+    assertThat(repeats).extracting(Outcome::status).containsExactly(66, 66, 66);
+    assertThat(repeats.get(0).stderr()).contains("sellsOnce").doesNotContain("RACE");
+    assertThat(repeats.get(1).stderr()).contains("RACE ON ROWS").doesNotContain("DATA RACE");
+    assertThat(repeats.get(2).stderr()).contains("Shared through: shop.Shop.FORMAT");
+  }
+
+  @Test
+  void aRepeatRunsNoOtherTestAndFailsWithoutItsOwn() throws IOException {
+    Outcome outcome = redflag("deep", "Years", "Mail");
+    assertThat(pasteRepeats(outcome)).extracting(Outcome::status).containsExactly(66);
+    assertThat(calls()).containsExactly("sends");
+    Outcome stale = redflag("run --repeat=shop.Renamed/test", "Years");
+    assertThat(stale.status()).isEqualTo(69);
+    assertThat(stale.stderr()).contains("no test of this command ran");
+    Outcome guarded = redflag("run --repeat=all", "Mail");
+    assertThat(guarded.stderr()).contains("stopped a test's attempt to reach 192.0.2.1");
+    assertThat(calls()).containsExactly("sends");
+  }
+
+  @Test
+  void aWorkerThatDiesBreaksItsStep() throws IOException {
+    Outcome outcome = redflag("deep --twins=false", "Crashing");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
+    assertThat(outcome.stderr())
+        .contains("The step exploration broke", "its JVM ended with status");
+  }
+
+  @Test
+  void theTotalStopsATestThatHangsAndRunsItsTearDown() throws IOException {
+    Outcome outcome = redflag("deep --total 15s --twins=false", "Stuck");
+    assertThat(outcome.stderr())
+        .containsPattern(
+            "at the end of the grace period, and were stopped after \\d+ s: ShopTests.Stuck#waits");
+    assertThat(calls()).containsExactly("waits", "tear-down", "waits", "tear-down");
   }
 
   @Test
@@ -144,8 +201,7 @@ class DeepIT {
 
   @Test
   void aRepetitionCannotReachAHostThatTheOrdinaryRunDidNotUse() throws IOException {
-    Outcome outcome = redflag("deep", "LateMail");
-
+    Outcome outcome = redflag("deep", "LateMail", "Quiet");
     assertThat(calls()).containsOnly("tries").hasSizeGreaterThan(1);
     assertThat(outcome.stderr()).contains("stopped their attempt to reach a host");
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
@@ -155,8 +211,8 @@ class DeepIT {
   void theTotalEndsATestThatWouldNeverEnd() throws IOException {
     Outcome outcome = redflag("deep --total 10s", "Endless");
 
-    assertThat(outcome.stderr()).containsPattern("ended during|Twins did not reach 1 of 1 test");
-    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(outcome.stderr()).containsPattern("Twins (left out 1|did not reach 1 of 1) test");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildResult;
 import dev.redflag.build.TestRun;
 import java.io.File;
 import java.io.IOException;
@@ -41,6 +42,9 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
   /** The build directories and archives of the projects, with the projects' names. */
   private final Provider<Map<File, String>> outputs;
 
+  /** The names of the projects that only tests use. */
+  private final Provider<List<String>> testHelpers;
+
   private final Provider<RunningBuild> running;
 
   /** Set by the task's first action. */
@@ -50,7 +54,9 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
       Provider<ProjectSettings> settings,
       Provider<Directory> results,
       Provider<Map<File, String>> outputs,
+      Provider<List<String>> testHelpers,
       Provider<RunningBuild> running) {
+    this.testHelpers = testHelpers;
     this.running = running;
     this.outputs = outputs;
     this.settings = settings;
@@ -76,9 +82,12 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
 
   private BuildLayout layout(Test test) {
     List<BuildLayout.Output> all = new ArrayList<>();
+    List<String> helpers = testHelpers.get();
     outputs
         .get()
-        .forEach((file, name) -> all.add(new BuildLayout.Output(file.toPath(), name, false)));
+        .forEach(
+            (file, name) ->
+                all.add(new BuildLayout.Output(file.toPath(), name, helpers.contains(name))));
     for (File directory : test.getTestClassesDirs()) {
       if (!directory.getName().equals("main")) {
         all.add(new BuildLayout.Output(directory.toPath(), null, true));
@@ -126,7 +135,7 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
         arguments.flag =
             run.prepare(
                 chosen.options(), arguments.layout((Test) task), task.getTemporaryDir().toPath());
-        arguments.running.get().onStart(run, chosen);
+        arguments.running.get().onStart(task.getPath(), run, chosen);
       } catch (BuildException e) {
         throw ProjectSettings.failure(e);
       } catch (IOException e) {
@@ -139,8 +148,8 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
   }
 
   /**
-   * The last action of the test task. It repeats the tests for a baseline, or lets a deep search do
-   * so.
+   * The last action of the test task. It judges a command that repeats an entry, or repeats the
+   * tests for a baseline or a deep search.
    */
   static final class Repeat implements Action<Task> {
     private final AgentArguments arguments;
@@ -153,12 +162,14 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
     public void execute(Task task) {
       ProjectSettings chosen = arguments.settings.get();
       TestRun run = new TestRun(arguments.results.get().getAsFile().toPath());
-      if (!chosen.skip() && chosen.deep()) {
-        arguments
-            .running
-            .get()
-            .deepSearch(chosen)
-            .add(new RepeatedTask((Test) task, run.directory(), flag -> arguments.flag = flag));
+      try {
+        if (!chosen.skip() && chosen.deep()) {
+          arguments.running.get().onEnd(task.getPath(), run);
+        } else if (!chosen.skip() && chosen.options().repeatsEntry()) {
+          BuildResult.of(List.of(run), chosen.options()).check(true, false);
+        }
+      } catch (BuildException e) {
+        throw ProjectSettings.failure(e);
       }
       if (chosen.skip() || !chosen.writingBaseline()) {
         return;

@@ -4,6 +4,7 @@ import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import java.io.File;
 import org.gradle.api.provider.ListProperty;
+import org.gradle.api.provider.Property;
 import org.gradle.api.tasks.Internal;
 import org.gradle.api.tasks.UntrackedTask;
 
@@ -17,9 +18,12 @@ public abstract class CheckTask extends ResultsTask {
   @Internal
   public abstract ListProperty<File> getAllResults();
 
+  @Internal
+  abstract Property<Boolean> getMayPublish();
+
   @Override
   void run(BuildResult result, ProjectSettings settings) throws BuildException {
-    if (settings.deep()) {
+    if (settings.deep() && !getMayPublish().get()) {
       return; // The task redflagDeep judges all results together.
     }
     result.check(!settings.writingBaseline(), true);

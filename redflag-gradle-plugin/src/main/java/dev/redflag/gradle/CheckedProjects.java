@@ -1,22 +1,29 @@
 package dev.redflag.gradle;
 
 import dev.redflag.build.CommandProperties;
+import dev.redflag.build.TestOnlyModules;
 import dev.redflag.text.ShellWords;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.gradle.StartParameter;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
+import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.ProjectDependency;
 import org.gradle.api.execution.TaskExecutionGraph;
 import org.gradle.api.file.Directory;
+import org.gradle.api.provider.ListProperty;
 import org.gradle.api.provider.MapProperty;
 import org.gradle.api.provider.Property;
 import org.gradle.api.provider.Provider;
+import org.gradle.api.reporting.Reporting;
 import org.gradle.api.tasks.SourceSet;
 import org.gradle.api.tasks.SourceSetContainer;
 import org.gradle.api.tasks.TaskCollection;
@@ -36,6 +43,7 @@ final class CheckedProjects {
       Project project,
       RedflagExtension extension,
       Property<ProjectSettings> settings,
+      ListProperty<String> testHelpers,
       TaskProvider<CheckTask> check,
       TaskProvider<CheckTask> verdict) {}
 
@@ -43,6 +51,7 @@ final class CheckedProjects {
   private final Provider<ReachedTests> reached;
   private final Provider<RunningBuild> running;
   private final MapProperty<File, String> outputs;
+  private final MapProperty<String, Boolean> testTasks;
   private final TaskProvider<ReportTask> writeReport;
   private final TaskProvider<Task> report;
   private final TaskProvider<BaselineTask> baseline;
@@ -53,6 +62,8 @@ final class CheckedProjects {
   CheckedProjects(Project owner) {
     this.owner = owner;
     outputs = owner.getObjects().mapProperty(File.class, String.class);
+    testTasks = owner.getObjects().mapProperty(String.class, Boolean.class);
+    Invocation invocation = new Invocation(owner.getGradle());
     reached =
         owner
             .getGradle()
@@ -75,6 +86,9 @@ final class CheckedProjects {
                   spec.getParameters()
                       .getReport()
                       .set(owner.provider(() -> writeReport.get().getOutputDirectory().get()));
+                  spec.getParameters().getCommand().set(invocation.withoutTasks());
+                  spec.getParameters().getMayPublish().set(invocation.mayPublish());
+                  spec.getParameters().getTestTasks().set(testTasks);
                   spec.getParameters()
                       .getShared()
                       .set(owner.getLayout().getBuildDirectory().dir("tmp/redflag"));
@@ -144,11 +158,12 @@ final class CheckedProjects {
     Property<ProjectSettings> settings = project.getObjects().property(ProjectSettings.class);
     settings.convention(
         project.provider(() -> ProjectSettings.of(project, extension, false, false)));
+    ListProperty<String> testHelpers = project.getObjects().listProperty(String.class);
     TaskCollection<Test> tests = project.getTasks().withType(Test.class);
     tests.configureEach(
         test -> {
           AgentArguments arguments =
-              new AgentArguments(settings, resultsOf(project, test), outputs, running);
+              new AgentArguments(settings, resultsOf(project, test), outputs, testHelpers, running);
           test.usesService(running);
           test.getJvmArgumentProviders().add(arguments);
           test.doFirst("redflag", new AgentArguments.Prepare(arguments));
@@ -183,7 +198,7 @@ final class CheckedProjects {
                     .named(LifecycleBasePlugin.CHECK_TASK_NAME)
                     .configure(task -> task.dependsOn(check)));
     scan.configure(task -> task.add(project, settings));
-    members.add(new Member(project, extension, settings, check, verdict));
+    members.add(new Member(project, extension, settings, testHelpers, check, verdict));
   }
 
   /** The task check must not start test tasks that the build has not wired to it. */
@@ -250,9 +265,13 @@ final class CheckedProjects {
             task.doNotTrackState("Each run can add races to the baseline");
           }
           if (isDeep) {
-            RepeatedTask.allowRepetition(test);
+            prepareForDeep(test);
           }
         }
+      }
+      member.testHelpers().set(testHelpersOf(project));
+      for (TaskProvider<CheckTask> check : List.of(member.check(), member.verdict())) {
+        check.get().getMayPublish().set(new Invocation(owner.getGradle()).mayPublish());
       }
       all.addAll(results);
       sources.addAll(sourcesOf(project));
@@ -271,6 +290,42 @@ final class CheckedProjects {
     feed(deep.get(), members.get(0), all);
     feed(writeReport.get(), members.get(0), all);
     writeReport.get().getSourceRoots().addAll(sources);
+  }
+
+  private void prepareForDeep(Test test) {
+    test.doNotTrackState("A deep search must see the tests run");
+    if (new Invocation(owner.getGradle()).isOnlyForRedflag()) {
+      test.setIgnoreFailures(true); // The answer names the tests that have failed.
+    }
+    boolean hasServers =
+        test.getFinalizedBy().getDependencies(test).stream()
+            .anyMatch(next -> !(next instanceof ResultsTask) && !(next instanceof Reporting));
+    testTasks.put(test.getPath(), hasServers);
+  }
+
+  /**
+   * Returns the names of the projects that only tests use. A project without main code tests what
+   * it uses.
+   */
+  private static Set<String> testHelpersOf(Project tested) {
+    SourceSetContainer sets = tested.getExtensions().findByType(SourceSetContainer.class);
+    SourceSet main = sets == null ? null : sets.findByName(SourceSet.MAIN_SOURCE_SET_NAME);
+    if (main == null || main.getAllSource().getSrcDirs().stream().noneMatch(File::exists)) {
+      return Set.of();
+    }
+    Map<String, List<TestOnlyModules.Use>> uses = new HashMap<>();
+    for (Project project : tested.getRootProject().getAllprojects()) {
+      List<TestOnlyModules.Use> own = new ArrayList<>();
+      for (Configuration scope : List.copyOf(project.getConfigurations())) {
+        boolean isTest = scope.getName().toLowerCase(Locale.ROOT).contains("test");
+        scope
+            .getDependencies()
+            .withType(ProjectDependency.class)
+            .forEach(other -> own.add(new TestOnlyModules.Use(other.getName(), isTest)));
+      }
+      uses.put(project.getName(), own);
+    }
+    return TestOnlyModules.of(tested.getName(), uses);
   }
 
   private void feed(ResultsTask task, Member member, List<File> results) {

@@ -52,19 +52,24 @@ public abstract class ReportTask extends ResultsTask {
         .filter(task -> !getReached().get().contains(task.getKey()))
         .forEach(task -> unchecked.add(task.getValue()));
     DeepBuild deep = getRunning().get().deep;
+    if (deep != null) {
+      deep.run().close();
+    }
     BuildResult result = found.without(unchecked).with(getRunning().get().scan).withSteps(deep);
     List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();
     Path root = settings.directories().get(settings.directories().size() - 1).toPath();
-    Path page = result.writeReport(getOutputDirectory().get().getAsFile().toPath(), roots, root);
+    Path directory = getOutputDirectory().get().getAsFile().toPath();
     if (deep != null) {
-      Path kept = result.writeReport(page.resolveSibling(DeepBuild.KEPT), roots, root);
       getLogger()
           .lifecycle(
               "{}Redflag report: {}",
-              result.saveAnswer(deep, "gradle redflagScan", kept),
-              kept.toUri());
+              result.writeAnswer(
+                  deep, getRunning().get().commandFor("redflagScan"), directory, roots, root),
+              directory.resolve(DeepBuild.KEPT).resolve("index.html").toUri());
       return;
-    } else if (result.isEmpty()) {
+    }
+    Path page = result.writeReport(directory, roots, root);
+    if (result.isEmpty()) {
       getLogger().lifecycle("{}", result.withoutTests(page.toUri()));
       return;
     }

@@ -7,14 +7,18 @@ import dev.redflag.build.BuildScan;
 import dev.redflag.build.DeepBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
+import dev.redflag.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.logging.Logging;
+import org.gradle.api.provider.ListProperty;
+import org.gradle.api.provider.MapProperty;
 import org.gradle.api.provider.Property;
 import org.gradle.api.services.BuildService;
 import org.gradle.api.services.BuildServiceParameters;
@@ -32,6 +36,15 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
 
     /** Returns a name that successive builds of the same tests have in common. */
     Property<String> getName();
+
+    /** Returns the build's command without its tasks. */
+    ListProperty<String> getCommand();
+
+    /** Returns whether a task may publish what the tests have passed. */
+    Property<Boolean> getMayPublish();
+
+    /** Returns the paths of the test tasks, each with whether another task stops its servers. */
+    MapProperty<String, Boolean> getTestTasks();
   }
 
   private final InterimReports interim = new InterimReports(this::writeInterim);
@@ -55,7 +68,8 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
   }
 
   /** Reports that a test task starts. The first one removes what an earlier build has left. */
-  void onStart(TestRun run, ProjectSettings ofTask) throws BuildException, IOException {
+  void onStart(String task, TestRun run, ProjectSettings ofTask)
+      throws BuildException, IOException {
     synchronized (this) {
       if (settings == null) {
         settings = ofTask;
@@ -65,10 +79,34 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
       runs.add(run);
     }
     if (ofTask.deep()) {
-      deepSearch(ofTask);
+      deepSearch(ofTask)
+          .add(
+              new GradleSuite(
+                  task, run.directory(), getParameters().getCommand().get(), mayPublish()));
       interim.writeRegularly(this::close);
     }
     interim.watch(run.directory());
+  }
+
+  /** Reports that the ordinary run of a deep search has ended in a test task. */
+  void onEnd(String task, TestRun run) throws BuildException {
+    Map<String, Boolean> tasks = getParameters().getTestTasks().get();
+    int later;
+    synchronized (this) {
+      later = Math.max(0, tasks.size() - runs.size());
+    }
+    Objects.requireNonNull(deep).onEnd(run.directory(), tasks.getOrDefault(task, false), later);
+  }
+
+  boolean mayPublish() {
+    return getParameters().getMayPublish().get();
+  }
+
+  /** Returns the command of this build for one task. */
+  String commandFor(String task) {
+    List<String> words = new ArrayList<>(getParameters().getCommand().get());
+    words.add(1, task);
+    return ShellWords.join(words);
   }
 
   /** Returns the deep search, and starts it on the first call. */
@@ -113,8 +151,10 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
     boolean wasCancelled = !hasEnded;
     endInterimReports();
     DeepBuild search = deep;
+    if (search != null) {
+      search.run().close();
+    }
     if (wasCancelled && search != null && settings != null) {
-      search.run().stop();
       writeInterim();
     }
   }

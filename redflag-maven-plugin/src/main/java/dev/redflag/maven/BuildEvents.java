@@ -24,6 +24,7 @@ final class BuildEvents {
                 switch (method.getName()) {
                   case "mojoStarted" -> tests.started(event);
                   case "mojoSucceeded", "mojoFailed" -> tests.finished(event);
+                  case "forkStarted" -> tests.onFork(event);
                   case "sessionEnded" -> atEnd.run();
                   default -> {}
                 }

@@ -3,6 +3,7 @@ package dev.redflag.maven;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
+import dev.redflag.build.DeepBuild;
 import dev.redflag.build.TestRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +20,16 @@ public final class CheckMojo extends RedflagMojo {
   @Override
   void run(Reactor reactor, BuildOptions checked) throws BuildException {
     reactor.reportWith(checked);
-    if (checked.deep() != null) {
-      return; // The goal deep judges all results together.
+    DeepBuild deep = reactor.deep();
+    if (deep != null && deep.run().isComplete()) {
+      deep.check(reactor.result(checked), !reactor.writesBaseline()); // Tests may have run since.
+      return;
+    } else if (deep
+        != null) { // The goal deep judges all results together, unless that is too late.
+      if (new Goals(session.getGoals()).mayPublish()) {
+        BuildResult.of(Reactor.runsOf(project), checked).check(!reactor.writesBaseline(), true);
+      }
+      return;
     } else if (Reactor.runsOf(project).isEmpty()) {
       markUncheckedTests();
     }

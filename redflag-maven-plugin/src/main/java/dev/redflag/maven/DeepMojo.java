@@ -28,7 +28,8 @@ public final class DeepMojo extends RedflagMojo {
     if (session.getProjects().stream().anyMatch(reactor.executions()::missesIntegrationTests)) {
       deep.run()
           .addOmission(
-              "the tests of Failsafe did not run. To include them, put verify before the goal deep.");
+              "the tests of Failsafe did not run. To include them, run: "
+                  + MavenCommands.deepWithAllTests(session));
     }
     deep.execute(reactor.scanned()::scanQuietly);
     deep.check(reactor.result(checked), !reactor.writesBaseline());

@@ -1,10 +1,12 @@
 package dev.redflag.maven;
 
-import dev.redflag.agent.options.Option;
 import dev.redflag.build.CommandProperties;
+import dev.redflag.deep.TestSuite;
 import dev.redflag.text.ShellWords;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +16,6 @@ import java.util.stream.Stream;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.MavenProject;
-import org.jspecify.annotations.Nullable;
 
 /** The commands that a build prints. They keep the files, profiles and properties of this build. */
 final class MavenCommands {
@@ -39,34 +40,51 @@ final class MavenCommands {
     return of(session, List.of(goal(session, "scan")), true, OF_DEEP);
   }
 
-  /** Returns the command that runs a test of a module with more options, or all its tests. */
+  /** Returns the command of a deep search that has the agent in all phases. */
+  static String deepWithAllTests(MavenSession session) {
+    return of(
+        session,
+        List.of(goal(session, "prepare-agent"), "verify", goal(session, "deep")),
+        true,
+        Set.of());
+  }
+
+  /** Returns the command that runs some tests of a module. Its last goal fails if none has run. */
   static String test(
       MavenSession session,
       MavenProject module,
       TestExecutions.Runner runner,
-      @Nullable String test,
-      Map<Option, String> options) {
+      TestSuite.Selection selection) {
     boolean isUnit = runner == TestExecutions.Runner.SUREFIRE;
     List<String> words =
-        new ArrayList<>(List.of(goal(session, "prepare-agent"), isUnit ? "test" : "verify"));
+        new ArrayList<>(
+            List.of(
+                goal(session, "prepare-agent"),
+                isUnit ? "test" : "verify",
+                goal(session, "check")));
     Map<String, String> properties = new HashMap<>();
-    options.forEach((option, value) -> properties.put(option.property(), value));
-    if (test != null) {
-      properties.put("test", test);
-    }
+    selection.options().forEach((option, value) -> properties.put(option.property(), value));
     boolean hasOthers = Modules.all(session).size() > 1;
     if (hasOthers) {
       words.addAll(List.of("-pl", ":" + module.getArtifactId(), "-am"));
     }
-    if (test != null && (hasOthers || !isUnit)) {
-      properties.put("surefire.failIfNoSpecifiedTests", "false");
-    }
-    if (test != null && !isUnit) {
+    // Each version of Surefire has its own syntax for methods, so the agent selects those.
+    String classes = String.join(",", selection.classes());
+    if (!classes.isEmpty()) {
       properties.putAll(
-          Map.of("test", "None", "it.test", test, "failsafe.failIfNoSpecifiedTests", "false"));
+          isUnit
+              ? Map.of("test", classes)
+              : Map.of(
+                  "test", "None", "it.test", classes, "failsafe.failIfNoSpecifiedTests", "false"));
+    }
+    if (!classes.isEmpty() && (hasOthers || !isUnit)) {
+      properties.putAll(
+          Map.of("surefire.failIfNoSpecifiedTests", "false", "failIfNoTests", "false"));
     }
     words.addAll(CommandProperties.of("-D", properties));
-    return of(session, words, false, OF_DEEP);
+    Set<String> dropped = new HashSet<>(OF_DEEP);
+    dropped.addAll(properties.keySet());
+    return of(session, words, false, dropped);
   }
 
   /** Returns a goal of this plugin, spelled as on the command line. */
@@ -82,8 +100,21 @@ final class MavenCommands {
       MavenSession session, List<String> start, boolean keepsModules, Set<String> dropped) {
     MavenExecutionRequest request = session.getRequest();
     String typed = System.getProperty("sun.java.command", "");
-    List<String> words = new ArrayList<>(List.of("mvn"));
+    boolean isWrapper =
+        System.getProperty("maven.home", "").replace('\\', '/').contains("/wrapper/dists/");
+    List<String> words =
+        new ArrayList<>(
+            List.of(!isWrapper ? "mvn" : File.separatorChar == '/' ? "./mvnw" : "mvnw"));
     words.addAll(start);
+    if (typed.matches(".* (-o|--offline)( .*)?")) {
+      words.add("-o");
+    }
+    if (typed.matches(".* (-gs|--global-settings)[ =].*")) {
+      words.addAll(List.of("-gs", request.getGlobalSettingsFile().getPath()));
+    }
+    if (typed.matches(".* (-t|--toolchains)[ =].*")) {
+      words.addAll(List.of("-t", request.getUserToolchainsFile().getPath()));
+    }
     if (typed.matches(".* (-f|--file)[ =].*")) {
       words.addAll(List.of("-f", request.getPom().getPath()));
     }

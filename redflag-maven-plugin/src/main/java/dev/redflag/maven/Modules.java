@@ -1,14 +1,17 @@
 package dev.redflag.maven;
 
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.build.TestOnlyModules;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,6 +41,7 @@ final class Modules {
   static BuildLayout layout(MavenSession session, MavenProject tested) {
     List<BuildLayout.Output> outputs = new ArrayList<>();
     Set<String> ids = new HashSet<>();
+    Set<String> helpers = testHelpers(session, tested);
     MavenProject top = top(session);
     if (Settings.directories(top).size() > 1) {
       ids.addAll(EnclosingModules.of(top));
@@ -45,7 +49,8 @@ final class Modules {
     for (MavenProject module : all(session)) {
       String name = module.getArtifactId();
       outputs.add(
-          new BuildLayout.Output(Path.of(module.getBuild().getOutputDirectory()), name, false));
+          new BuildLayout.Output(
+              Path.of(module.getBuild().getOutputDirectory()), name, helpers.contains(name)));
       outputs.add(
           new BuildLayout.Output(Path.of(module.getBuild().getTestOutputDirectory()), name, true));
       ids.add(module.getGroupId() + ":" + name);
@@ -59,7 +64,8 @@ final class Modules {
             new BuildLayout.Output(
                 artifact.getFile().toPath(),
                 artifact.getArtifactId(),
-                "tests".equals(artifact.getClassifier())));
+                "tests".equals(artifact.getClassifier())
+                    || helpers.contains(artifact.getArtifactId())));
       }
     }
     Path shared = Reactor.sharedRun(session).directory();
@@ -70,6 +76,26 @@ final class Modules {
     return new BuildLayout(outputs, shared, new BuildLayout.Build(shared, name));
   }
 
+  /** Returns the modules that only tests use. A module without main code tests what it uses. */
+  private static Set<String> testHelpers(MavenSession session, MavenProject tested) {
+    Map<String, List<TestOnlyModules.Use>> uses = new HashMap<>();
+    for (MavenProject module : all(session)) {
+      uses.put(
+          module.getArtifactId(),
+          module.getDependencies().stream()
+              .filter(
+                  dependency ->
+                      !dependency.getType().equals("test-jar")
+                          && !"tests".equals(dependency.getClassifier()))
+              .map(
+                  dependency ->
+                      new TestOnlyModules.Use(
+                          dependency.getArtifactId(), "test".equals(dependency.getScope())))
+              .toList());
+    }
+    return hasMainSources(tested) ? TestOnlyModules.of(tested.getArtifactId(), uses) : Set.of();
+  }
+
   @SuppressWarnings("ReferenceEquality") // a forked lifecycle works on an equal copy
   static boolean isFork(MavenSession session, MavenProject module) {
     return all(session).stream().noneMatch(original -> original == module);
@@ -77,9 +103,12 @@ final class Modules {
 
   /** Returns true if a module has compiled classes, or sources that should have some. */
   static boolean hasMainCode(MavenProject module) {
-    return Files.exists(Path.of(module.getBuild().getOutputDirectory()))
-        || (!module.getPackaging().equals("pom")
-            && module.getCompileSourceRoots().stream().map(Path::of).anyMatch(Modules::hasSources));
+    return Files.exists(Path.of(module.getBuild().getOutputDirectory())) || hasMainSources(module);
+  }
+
+  private static boolean hasMainSources(MavenProject module) {
+    return !module.getPackaging().equals("pom")
+        && module.getCompileSourceRoots().stream().map(Path::of).anyMatch(Modules::hasSources);
   }
 
   private static boolean hasSources(Path root) {

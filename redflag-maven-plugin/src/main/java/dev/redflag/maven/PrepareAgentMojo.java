@@ -3,6 +3,7 @@ package dev.redflag.maven;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
+import dev.redflag.build.DeepBuild;
 import dev.redflag.maven.TestExecutions.Runner;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -21,6 +22,9 @@ public final class PrepareAgentMojo extends RedflagMojo {
     // The goal scan forks the lifecycle to compile, which must not delete any results.
     boolean isFork = Modules.isFork(session, project);
     boolean isForScan = isFork && reactor.isRequested("scan") && checked.deep() == null;
+    if (isFork && checked.deep() != null && !reactor.executions().isWatched(project)) {
+      checkEarlierPhases(reactor, checked);
+    }
     if (!isForScan) {
       reactor.prepare(project);
     }
@@ -37,5 +41,36 @@ public final class PrepareAgentMojo extends RedflagMojo {
         Reactor.runOf(project, "other")
             .prepare(checked, Modules.layout(session, project), Reactor.outputOf(project));
     project.getProperties().setProperty("redflag.argLine", AgentFlag.quoted(flag));
+    DeepBuild deep = reactor.deep();
+    if (deep != null) {
+      deep.add(
+          new MavenSuite(
+              session, project, Runner.SUREFIRE, Reactor.runOf(project, "other").directory()));
+    }
+  }
+
+  /** Without the plugin in the POM, a phase before the goal deep has run the tests unchecked. */
+  private void checkEarlierPhases(Reactor reactor, BuildOptions checked) throws BuildException {
+    Goals goals = new Goals(session.getGoals());
+    if (!goals.runTestsBeforeDeep() || !Modules.hasTests(project)) {
+      return;
+    }
+    String advice =
+        " Add the plugin to the POM, or run: " + MavenCommands.deepWithAllTests(session);
+    if (checked.hasUnrepeatableTests()
+        || (goals.runIntegrationTestsBeforeDeep()
+            && reactor.executions().missesIntegrationTests(project))) {
+      throw new BuildException(
+          "Redflag: the tests of "
+              + project.getArtifactId()
+              + " have run before the agent was added, so nothing was checked."
+              + advice);
+    }
+    getLog()
+        .warn(
+            "Redflag: the tests of "
+                + project.getArtifactId()
+                + " have run before the agent was added, so they run again."
+                + advice);
   }
 }

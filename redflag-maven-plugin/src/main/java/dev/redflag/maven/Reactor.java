@@ -75,8 +75,7 @@ final class Reactor {
 
   /** Returns true if the command line names a goal of this plugin. */
   boolean isRequested(String goal) {
-    return session.getGoals().stream()
-        .anyMatch(word -> word.matches(".*redflag.*:" + goal + "(@.*)?"));
+    return new Goals(session.getGoals()).has(goal);
   }
 
   /**
@@ -219,10 +218,10 @@ final class Reactor {
 
   /** Writes the report of all modules into the top-level project, and returns its first page. */
   synchronized Path writeReport(BuildResult result) throws BuildException {
-    return writeReport(result, "");
+    return result.writeReport(outputOf(Modules.top(session)), sourceRoots(), rootDirectory());
   }
 
-  private Path writeReport(BuildResult result, String subdirectory) throws BuildException {
+  private List<Path> sourceRoots() {
     List<Path> roots = new ArrayList<>();
     for (MavenProject module : session.getProjects()) {
       module.getCompileSourceRoots().forEach(root -> roots.add(Path.of(root)));
@@ -230,11 +229,13 @@ final class Reactor {
     }
     // The Kotlin, Groovy and Scala plugins do not always register their directories.
     session.getProjects().forEach(module -> roots.add(module.getBasedir().toPath().resolve("src")));
-    MavenProject top = Modules.top(session);
-    List<Path> enclosing = Settings.directories(top);
-    roots.add(top.getBasedir().toPath());
-    return result.writeReport(
-        outputOf(top).resolve(subdirectory), roots, enclosing.get(enclosing.size() - 1));
+    roots.add(Modules.top(session).getBasedir().toPath());
+    return roots;
+  }
+
+  private Path rootDirectory() {
+    List<Path> enclosing = Settings.directories(Modules.top(session));
+    return enclosing.get(enclosing.size() - 1);
   }
 
   private synchronized void writeInterim() {
@@ -299,15 +300,14 @@ final class Reactor {
   }
 
   private void reportDeep(DeepBuild search, BuildOptions chosen) throws BuildException {
-    search.run().stop();
+    search.run().close();
     BuildResult result = result(chosen);
-    writeReport(result);
-    Path page = writeReport(result, DeepBuild.KEPT);
+    Path directory = outputOf(Modules.top(session));
     boolean passes = result.passes() || writesBaseline();
     result
-        .saveAnswer(search, MavenCommands.scan(session), page)
+        .writeAnswer(search, MavenCommands.scan(session), directory, sourceRoots(), rootDirectory())
         .lines()
         .forEach(passes ? log::info : log::warn);
-    log.info("Redflag report: " + page);
+    log.info("Redflag report: " + directory.resolve(DeepBuild.KEPT).resolve("index.html"));
   }
 }

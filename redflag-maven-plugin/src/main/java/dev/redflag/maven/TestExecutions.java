@@ -87,16 +87,19 @@ final class TestExecutions {
         reached.add(key);
         DeepBuild search = deep;
         if (search != null && search.hasRun(runOf(event).directory())) {
-          // The command line has a phase before the goal deep, which would run the tests again.
+          // A phase of the command line follows the goal deep, whose tests have passed.
           MojoExecution execution = event.getMojoExecution();
           execution.setConfiguration(changed(execution, Map.of("skipTests", "true")));
         } else if (options != null) {
+          Started started = addAgent(event, options);
           if (search != null && !isSkipped(event)) {
             search.add(
-                new RepeatedExecution(
-                    event, key.runner(), runOf(event), Objects.requireNonNull(plugins)));
+                new MavenSuite(
+                    event.getSession(),
+                    event.getProject(),
+                    key.runner(),
+                    started.run().directory()));
           }
-          Started started = addAgent(event, options);
           running.put(key, started);
           interim.watch(started.run().directory());
           if (!isSkipped(event)) {
@@ -131,7 +134,7 @@ final class TestExecutions {
         " -DtrimStackTrace=" + Boolean.parseBoolean(valueOf(event, "trimStackTrace")) + " ";
     Map<String, String> changes = new HashMap<>();
     changes.put("argLine", (flag + trims + valueOf(event, "argLine")).strip());
-    if (options.deep() != null) {
+    if (options.deep() != null && !new Goals(event.getSession().getGoals()).runTests()) {
       changes.put("testFailureIgnore", "true"); // The answer names the tests that have failed.
     }
     Path reports = module.getBasedir().toPath().resolve(valueOf(event, "reportsDirectory"));
@@ -148,7 +151,7 @@ final class TestExecutions {
   }
 
   /** Returns the configuration of an execution with other values for the parameters that it has. */
-  static Xpp3Dom changed(MojoExecution execution, Map<String, String> values) {
+  private static Xpp3Dom changed(MojoExecution execution, Map<String, String> values) {
     Xpp3Dom configuration = new Xpp3Dom(execution.getConfiguration());
     values.forEach(
         (parameter, value) -> {
@@ -163,7 +166,7 @@ final class TestExecutions {
   }
 
   /** Evaluates a parameter as Maven would. Returns an empty string if it has no value. */
-  static String valueOf(ExecutionEvent event, String parameter)
+  private static String valueOf(ExecutionEvent event, String parameter)
       throws ExpressionEvaluationException {
     Xpp3Dom configuration = event.getMojoExecution().getConfiguration();
     Xpp3Dom element = configuration == null ? null : configuration.getChild(parameter);
@@ -185,6 +188,7 @@ final class TestExecutions {
       if (started != null) {
         if (event.getType() == ExecutionEvent.Type.MojoSucceeded) {
           repeatForBaseline(event, started.run(), Objects.requireNonNull(watched.get(key)));
+          passToDeep(event, key, started.run());
         }
         event.getMojoExecution().setConfiguration(started.configuration());
         try {
@@ -198,6 +202,47 @@ final class TestExecutions {
         }
       }
     }
+  }
+
+  /** Failsafe's tests are repeated at once, while the servers of their phase still run. */
+  private void passToDeep(ExecutionEvent event, Key key, TestRun run) {
+    DeepBuild search = deep;
+    List<MavenProject> modules = event.getSession().getProjects();
+    long later =
+        modules.stream()
+            .filter(
+                module ->
+                    Modules.hasTests(module) && !tested.contains(module.getBuild().getDirectory()))
+            .count();
+    try {
+      if (search != null) {
+        search.onEnd(run.directory(), key.runner() == Runner.FAILSAFE, (int) later);
+      }
+    } catch (BuildException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  /** Keeps the goal deep from forking a lifecycle for the modules whose tests have already run. */
+  void onFork(ExecutionEvent event) {
+    MojoExecution execution = event.getMojoExecution();
+    if (deep != null
+        && execution.getGoal().equals("deep")
+        && new Goals(event.getSession().getGoals()).runTestsBeforeDeep()) {
+      for (MavenProject module : event.getSession().getProjects()) {
+        if (isWatched(module)) {
+          execution
+              .getForkedExecutions()
+              .remove(
+                  String.join(
+                      ":", module.getGroupId(), module.getArtifactId(), module.getVersion()));
+        }
+      }
+    }
+  }
+
+  boolean isWatched(MavenProject module) {
+    return watched.containsKey(new Key(module.getBuild().getDirectory(), Runner.SUREFIRE));
   }
 
   /** Adds all later executions to a deep search. */

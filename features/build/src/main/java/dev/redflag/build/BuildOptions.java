@@ -121,6 +121,7 @@ public final class BuildOptions {
       if (writingBaseline) {
         texts.put(Option.FAIL_TESTS, "false");
       }
+      DeepOptions.adjustRepeat(texts);
       DeepOptions deep = isDeep ? DeepOptions.of(texts) : null;
       return new BuildOptions(
           deep == null ? texts : deep.ordinary(),
@@ -140,7 +141,8 @@ public final class BuildOptions {
       if (option == null) {
         throw new OptionException(OptionNames.unknown(entry.getKey()));
       }
-      if (option.place() != Option.Place.BOTH || option == Option.JSON) {
+      if ((option.place() != Option.Place.BOTH && option != Option.REPEAT)
+          || option == Option.JSON) {
         throw new OptionException(
             "option '" + entry.getKey() + "' is not available in a build plugin");
       }
@@ -195,6 +197,16 @@ public final class BuildOptions {
     return deep;
   }
 
+  /** Returns true if the build is a command that repeats one entry of a deep search. */
+  public boolean repeatsEntry() {
+    return options.repeat() != null;
+  }
+
+  /** Returns true if some tests must run only once. */
+  public boolean hasUnrepeatableTests() {
+    return !options.twins().notRepeated().isEmpty();
+  }
+
   FailurePolicy policy() {
     return options.reporting().policy();
   }
@@ -245,9 +257,7 @@ public final class BuildOptions {
   void writeTo(Path directory, Path defaultScheduleDirectory) throws IOException {
     Map<Option, String> all = new EnumMap<>(texts);
     all.putIfAbsent(Option.SCHEDULE_DIR, defaultScheduleDirectory.toAbsolutePath().toString());
-    if (deep != null) {
-      all.put(Option.DEEP, directory.toAbsolutePath().toString());
-    }
+
     OptionReader.writeSession(all, directory);
   }
 

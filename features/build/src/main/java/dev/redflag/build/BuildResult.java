@@ -5,11 +5,13 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.StackClusters;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
+import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.session.InterimReports;
@@ -69,6 +71,9 @@ public final class BuildResult {
       }
     }
     Run run = options.suppressions().applyTo(Run.merge(runs, tool));
+    if (runs.isEmpty() && options.repeatsEntry()) {
+      run = run.withNotice(Notice.Kind.NOTHING_CHECKED, TestPlan.NO_TEST_RAN);
+    }
     return new BuildResult(options, run, jvms, runs.isEmpty());
   }
 
@@ -102,19 +107,25 @@ public final class BuildResult {
   }
 
   /**
-   * Saves the closing lines of a deep search beside its report, and returns them.
+   * Writes the report of a deep search, and a copy with the answer into the subdirectory {@value
+   * DeepBuild#KEPT}.
    *
-   * @param kept the first page of the report's {@linkplain DeepBuild#KEPT copy}
+   * @return the closing lines for the console, without the report's address
    */
-  public String saveAnswer(DeepBuild deep, String scanCommand, Path kept) throws BuildException {
-    String answer = deep.run().answer(run, options.policy(), scanCommand);
-    Path file = kept.resolveSibling("answer.txt");
+  public String writeAnswer(
+      DeepBuild deep, String scanCommand, Path directory, List<Path> sourceRoots, Path project)
+      throws BuildException {
+    Digest digest = deep.run().answer(run, options.policy(), scanCommand);
+    writeReport(directory, digest, sourceRoots, project);
+    Path file =
+        writeReport(directory.resolve(DeepBuild.KEPT), digest, sourceRoots, project)
+            .resolveSibling("answer.txt");
     try {
-      Files.writeString(file, Printable.wellFormed(answer.stripLeading()));
+      Files.writeString(file, Printable.wellFormed(digest.text().stripLeading()));
     } catch (IOException e) {
       throw new BuildException("Redflag cannot write '" + file + "'", e);
     }
-    return answer + text.summary(Plural.of(jvms, "JVM")) + "\n";
+    return digest.text() + text.summary(Plural.of(jvms, "JVM")) + "\n";
   }
 
   /** Returns why the result fails the build, as a clause. */
@@ -256,6 +267,12 @@ public final class BuildResult {
    */
   public Path writeReport(Path directory, List<Path> sourceRoots, Path project)
       throws BuildException {
+    return writeReport(directory, null, sourceRoots, project);
+  }
+
+  private Path writeReport(
+      Path directory, @Nullable Digest digest, List<Path> sourceRoots, Path project)
+      throws BuildException {
     try {
       List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
       Run reported =
@@ -263,7 +280,8 @@ public final class BuildResult {
               ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
               : run;
       keepSchedules(run, options);
-      ReportFolder.write(reported, options.policy(), SourceRoots.of(roots, project), directory);
+      ReportFolder.write(
+          reported, digest, options.policy(), SourceRoots.of(roots, project), directory);
       boolean partial =
           isBlank() || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
       if (partial && passes()) {

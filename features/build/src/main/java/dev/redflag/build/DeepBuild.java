@@ -36,9 +36,25 @@ public final class DeepBuild {
     console.accept(DeepOptions.firstStep());
   }
 
-  /** Adds tests that have had their ordinary run. */
-  public void add(TestSuite suite) {
+  /** Adds tests whose options were written, and whose ordinary run is about to start. */
+  public void add(TestSuite suite) throws BuildException {
     suites.add(suite);
+    perform(() -> run.watch(suite));
+  }
+
+  /**
+   * Reports that the ordinary run of some tests has ended.
+   *
+   * @param hasServers whether they may need servers that the build stops next; they are then
+   *     repeated at once
+   * @param later the number of suites that are still to come
+   */
+  public void onEnd(Path directory, boolean hasServers, int later) throws BuildException {
+    for (TestSuite suite : suites) {
+      if (suite.directory().equals(directory)) {
+        perform(hasServers ? () -> run.repeatNow(suite, later) : () -> run.onEnd(suite));
+      }
+    }
   }
 
   /** Returns true if the tests whose results are in a directory have run in this build. */
@@ -52,8 +68,16 @@ public final class DeepBuild {
 
   /** Runs all steps that follow the ordinary run. */
   public void execute(Scanning scanning) throws BuildException {
+    perform(() -> run.execute(loaded -> scanWith(scanning)));
+  }
+
+  private interface Work {
+    void run() throws IOException, OptionException, InterruptedException;
+  }
+
+  private static void perform(Work work) throws BuildException {
     try {
-      run.execute(suites, loaded -> scanWith(scanning));
+      work.run();
     } catch (IOException | OptionException e) {
       throw new BuildException("Redflag cannot repeat the tests", e);
     } catch (InterruptedException e) {

@@ -4,82 +4,84 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.Printable;
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
-import dev.redflag.analysis.run.Twinning;
 import dev.redflag.report.text.Description;
 import dev.redflag.report.text.RowText;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The end of a deep run on the console: what was not checked, and then the bugs.
- *
- * @param commands returns the command that repeats a result alone
- */
-record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) {
+/** Reduces a deep run to its answer: the bugs, what was checked, and what was not. */
+record Answer(Run run, FailurePolicy policy, Origins origins) {
   private static final int MAX_ENTRIES = 10;
   private static final int MAX_SENTENCE = 300;
   private static final int FEW_SCHEDULES = 10;
 
-  String text(List<Notice> omissions) {
-    List<String> lines = new ArrayList<>(List.of(""));
-    addLimits(omissions, lines);
-    List<Result> entries = Entries.of(run, policy);
-    lines.add(
-        entries.isEmpty()
-            ? "Found no bug to report in what was checked."
-            : "Found, with the strongest evidence first:");
-    for (int i = 0; i < Math.min(MAX_ENTRIES, entries.size()); i++) {
-      addEntry(i + 1, entries.get(i), lines);
+  private static final Prefixes ASSERTION_LIBRARIES =
+      Prefixes.of(
+          "org.assertj.",
+          "org.hamcrest.",
+          "org.opentest4j.",
+          "com.google.common.truth.",
+          "org.awaitility.",
+          "org.mockito.",
+          "io.kotest.",
+          "kotlin.test.");
+
+  /** How each result was found. */
+  interface Origins {
+    /** Returns the command that repeats a result alone. */
+    String commandFor(Result result);
+
+    /** Returns the class without whose guessed sharing a result would not exist, or null. */
+    default @Nullable String guessedClassOf(Result result) {
+      return null;
     }
-    if (entries.size() > MAX_ENTRIES) {
-      lines.add("The report has " + (entries.size() - MAX_ENTRIES) + " more.");
+
+    /** Returns true if a test of a result does what the guard of its command refuses. */
+    default boolean meetsGuard(Result result) {
+      return false;
     }
-    addDependencies(lines);
-    lines.add("");
-    return lines.stream().map(line -> Printable.of(line) + '\n').collect(Collectors.joining());
   }
 
-  private void addLimits(List<Notice> omissions, List<String> lines) {
+  String text(List<Notice> omissions) {
+    return digest(List.of(), omissions).text();
+  }
+
+  Digest digest(List<String> coverage, List<Notice> omissions) {
+    List<Result> bugs = Entries.of(run, policy, origins);
+    List<String> remarks = new ArrayList<>();
+    if (bugs.size() > MAX_ENTRIES) {
+      remarks.add("The report has " + (bugs.size() - MAX_ENTRIES) + " more.");
+    }
+    addDependencies(remarks);
+    return new Digest(
+        bugs.stream().limit(MAX_ENTRIES).map(this::entryOf).toList(),
+        remarks,
+        coverage.stream().map(Answer::capitalized).toList(),
+        limits(omissions).stream().map(Answer::capitalized).toList());
+  }
+
+  private static String capitalized(String sentence) {
+    return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+  }
+
+  private List<String> limits(List<Notice> omissions) {
     List<String> limits = new ArrayList<>(omissions.stream().map(Notice::text).toList());
-    Rehearsals rehearsals = run.rehearsals();
-    if (rehearsals != null
-        && (rehearsals.methods().isEmpty() || !rehearsals.notRehearsed().isEmpty())) {
-      limits.add(
-          "rehearsed "
-              + Plural.of(rehearsals.methods().size(), "writing method")
-              + (rehearsals.notRehearsed().isEmpty()
-                  ? "."
-                  : ", and left out "
-                      + rehearsals.notRehearsed().size()
-                      + "; the report says why."));
-    }
     Sharing sharing = run.coverage().sharing();
-    Twinning twins = sharing == null ? null : sharing.twins();
-    if (twins != null && twins.twinned() < twins.tests()) {
-      limits.add(
-          (twins.tests() - twins.twinned())
-              + " of "
-              + Plural.of(twins.tests(), "test")
-              + " could not run as twins; the report says why.");
-    }
-    if (twins != null && !twins.unfinished().isEmpty()) {
-      limits.add(
-          Plural.of(twins.unfinished().size(), "test")
-              + " did not finish as twins; the report says why.");
-    }
     addShortSearches(limits);
     List<String> untested =
         sharing == null
@@ -102,12 +104,7 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
         limits.add(notice.text());
       }
     }
-    if (!limits.isEmpty()) {
-      lines.add("Not checked:");
-      limits.forEach(
-          limit -> lines.add("  " + Character.toUpperCase(limit.charAt(0)) + limit.substring(1)));
-      lines.add("");
-    }
+    return limits;
   }
 
   private void addShortSearches(List<String> limits) {
@@ -120,12 +117,19 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
             .filter(test -> !ExploredTest.NO_SECOND_THREAD.equals(test.reason()))
             .filter(test -> !ExploredTest.EXCLUDED.equals(test.reason()))
             .toList();
-    long cutOff = concurrent.stream().filter(Answer::isCutOff).count();
+    long cutOff = countMethods(concurrent.stream().filter(Answer::isCutOff));
     if (cutOff > 0) {
       limits.add(
           "exploration ran fewer than %d schedules for %d of %s; the report says why."
-              .formatted(FEW_SCHEDULES, cutOff, Plural.of(concurrent.size(), "concurrent test")));
+              .formatted(
+                  FEW_SCHEDULES,
+                  cutOff,
+                  Plural.of(countMethods(concurrent.stream()), "concurrent test")));
     }
+  }
+
+  private static long countMethods(Stream<ExploredTest> tests) {
+    return tests.map(test -> ExploredTest.methodOf(test.test())).distinct().count();
   }
 
   private static boolean isCutOff(ExploredTest test) {
@@ -133,7 +137,7 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 
-  private void addEntry(int number, Result result, List<String> lines) {
+  private Digest.Entry entryOf(Result result) {
     Description description = Description.of(result);
     String subject = description.subject();
     String sentence = description.sentence();
@@ -146,22 +150,47 @@ record Answer(Run run, FailurePolicy policy, Function<Result, String> commands) 
     } else if (result instanceof Failure) {
       sentence = "Under one schedule, " + sentence;
     }
-    String indent = " ".repeat(5);
     String shown =
         sentence.length() <= MAX_SENTENCE ? sentence : sentence.substring(0, MAX_SENTENCE) + "..";
-    lines.add("%3d. %s: %s".formatted(number, Entries.strengthOf(result).label, subject));
-    if (!result.location().isEmpty()) {
-      lines.add(indent + "at " + result.location());
-    }
-    lines.add(indent + Character.toUpperCase(shown.charAt(0)) + shown.substring(1) + ".");
+    List<String> sentences = new ArrayList<>(List.of(capitalized(shown) + "."));
     if (result instanceof Failure failure && failure.suspected()) {
-      failure.notes().forEach(note -> lines.add(indent + note));
+      sentences.addAll(failure.notes());
     } else if (result instanceof Finding finding && finding.context().doubt() != null) {
-      lines.add(indent + finding.context().doubt());
+      sentences.add(finding.context().doubt());
     } else if (result instanceof RowRace race && race.doubt() != null) {
-      lines.add(indent + "It is only suspected, because " + race.doubt() + ".");
+      sentences.add("It is only suspected, because " + race.doubt() + ".");
     }
-    lines.add(indent + "Repeat: " + commands.apply(result));
+    if (result.isInTestCode()) {
+      sentences.add("Only a test is wrong: main code takes no part in this.");
+    }
+    if (origins.meetsGuard(result)) {
+      sentences.add(
+          "Its test reaches another host or starts a process, which the next command refuses.");
+    }
+    return new Digest.Entry(
+        result.id(),
+        Entries.strengthOf(result).label,
+        subject,
+        locationOf(result),
+        sentences,
+        origins.commandFor(result));
+  }
+
+  /** Returns the first line of the project, since a result may start inside a library. */
+  private static String locationOf(Result result) {
+    Stream<String> ofProject =
+        result instanceof Finding finding
+            ? finding.accesses().stream()
+                .flatMap(access -> Stream.ofNullable(access.context().projectFrame()))
+            : Stream.empty();
+    Stream<String> ofLanes = result.lanes().stream().flatMap(lane -> lane.stack().stream());
+    return Stream.of(ofProject, Stream.of(result.location()), ofLanes)
+        .flatMap(Function.identity())
+        .filter(
+            frame ->
+                !frame.isEmpty() && !Frames.isFramework(frame) && !ASSERTION_LIBRARIES.match(frame))
+        .findFirst()
+        .orElse("");
   }
 
   private void addDependencies(List<String> lines) {

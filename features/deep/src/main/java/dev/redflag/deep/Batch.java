@@ -1,56 +1,51 @@
 package dev.redflag.deep;
 
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Map;
 
-/** The tests of one suite that one step repeats together. */
-final class Batch {
-  /** An estimate of the time until a test JVM starts its first test. */
-  private static final long START_MILLIS = 3_000;
-
-  /** How much more time exploration gives a test that reaches a likely candidate. */
-  private static final int PREFERENCE = 4;
-
-  final Step step;
-  final OrdinaryRun origin;
-
-  /** Whether the tests reach a likely candidate. */
-  final boolean isUrgent;
-
-  /** The tests that have not had their turn. */
-  final NavigableSet<String> waiting = new TreeSet<>();
-
-  final int size;
-
-  /** The time that the tests took in the ordinary run, with the start of their JVM. */
-  final long ordinaryMillis;
-
-  Batch(Step step, OrdinaryRun origin, boolean isUrgent, List<TestClass> classes) {
-    this.step = step;
-    this.origin = origin;
-    this.isUrgent = isUrgent;
-    classes.forEach(type -> waiting.addAll(type.tests));
-    this.size = waiting.size();
-    this.ordinaryMillis = START_MILLIS + classes.stream().mapToLong(type -> type.millis).sum();
+/**
+ * The tasks of one step that share a JVM.
+ *
+ * @param fresh the tasks that cover something new, with the most per second first
+ * @param spare the others, which get only the time that no fresh task needs
+ * @param millis the estimated time of the fresh tasks that fit into the step's share, with the
+ *     start
+ */
+record Batch(Step step, TestClass.Launch launch, List<Task> fresh, List<Task> spare, long millis) {
+  /**
+   * Returns the tasks whose start fits into their time, each with the time after which its tests do
+   * not start.
+   *
+   * @param freshEnd when the step's share ends
+   * @param spareEnd until when no later step needs the time
+   * @param later the estimated time of the step's later batches
+   */
+  Map<Task, Long> lastStarts(long now, long freshEnd, long spareEnd, long later) {
+    long share =
+        later == 0
+            ? freshEnd - now
+            : (long) ((double) (freshEnd - now) * millis / (millis + later));
+    Map<Task, Long> chosen = new LinkedHashMap<>();
+    addFitting(fresh, now, freshEnd, now + share, chosen);
+    addFitting(spare, now, spareEnd - later, spareEnd - later, chosen);
+    return chosen;
   }
 
   /**
-   * Returns this batch's part of the time that its step has left. An urgent batch yields only to
-   * other urgent ones, except in exploration, which can use any amount of time.
-   *
-   * @param later the batches of the step that follow this one
+   * Exploration divides its time among all planned tests, so it gets no more than it can search.
    */
-  long shareOf(long millis, List<Batch> later) {
-    double rivals =
-        later.stream()
-            .filter(other -> step == Step.EXPLORATION || other.isUrgent == isUrgent)
-            .mapToDouble(Batch::weight)
-            .sum();
-    return (long) (millis * weight() / (weight() + rivals));
-  }
-
-  private double weight() {
-    return (double) ordinaryMillis * (isUrgent ? PREFERENCE : 1);
+  private void addFitting(
+      List<Task> tasks, long now, long limit, long end, Map<Task, Long> chosen) {
+    boolean searches = step == Step.EXPLORATION;
+    long planned = searches ? chosen.keySet().stream().mapToLong(task -> task.millis).sum() : 0;
+    for (Task task : tasks) {
+      long start = now + task.type.startMillis();
+      long needed = searches ? start + planned + task.millis : start;
+      if (!task.waiting.isEmpty() && needed <= (chosen.isEmpty() ? limit : end)) {
+        chosen.put(task, Math.max(end, needed));
+        planned += task.millis;
+      }
+    }
   }
 }

@@ -14,8 +14,10 @@ import java.util.Set;
  *
  * @param totalMillis the time for everything after the ordinary run
  * @param leftOut the flags of the steps that the user has turned off
+ * @param failsTests whether a race fails its test in a run without deep
  */
-public record DeepOptions(Map<Option, String> ordinary, long totalMillis, Set<Option> leftOut) {
+public record DeepOptions(
+    Map<Option, String> ordinary, long totalMillis, Set<Option> leftOut, boolean failsTests) {
   private static final long DEFAULT_MILLIS = 20 * 60 * 1_000;
 
   /** The first line of a deep run. */
@@ -27,7 +29,10 @@ public record DeepOptions(Map<Option, String> ordinary, long totalMillis, Set<Op
       List.of(Option.MODE, Option.RETIRE_AFTER, Option.ONLY_PROJECT);
 
   public static DeepOptions of(Map<Option, String> given) throws OptionException {
-    if (given.containsKey(Option.REPLAY)) {
+    if (given.containsKey(Option.REPEAT)) {
+      throw new OptionException(
+          "option 'repeat' belongs to a command that deep prints; run that command as it is");
+    } else if (given.containsKey(Option.REPLAY)) {
       throw new OptionException(
           "option 'replay' runs one schedule, so it needs an ordinary run instead of deep");
     }
@@ -47,7 +52,18 @@ public record DeepOptions(Map<Option, String> ordinary, long totalMillis, Set<Op
     // A test that races can be repeated, and only the final answer prints what was found.
     ordinary.putAll(
         Map.of(Option.FAIL_TESTS, "false", Option.QUIET, "true", Option.PROGRESS, "false"));
-    return new DeepOptions(ordinary, total == 0 ? DEFAULT_MILLIS : total, leftOut);
+    return new DeepOptions(
+        ordinary,
+        total == 0 ? DEFAULT_MILLIS : total,
+        leftOut,
+        Options.flag(Option.FAIL_TESTS, given));
+  }
+
+  /** Removes the options that deep ignores from a command that repeats one of its entries. */
+  public static void adjustRepeat(Map<Option, String> given) {
+    if (given.containsKey(Option.REPEAT)) {
+      IGNORED.forEach(given::remove);
+    }
   }
 
   /** Returns the line that announces the ordinary run. */

@@ -2,53 +2,38 @@ package dev.redflag.deep;
 
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.file.Directories;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.scan.Candidate;
-import dev.redflag.deep.agent.MethodMarks;
-import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.Version;
 import dev.redflag.text.Plural;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that follows the ordinary run: the scan, and then the {@linkplain Step steps} that
- * repeat tests.
- *
- * <p>Each step with work gets an equal part of the time that is left, so what one step does not
- * need goes to the next. Time that remains at the end goes to the tests that are still waiting.
- * Other threads may ask for the results at any time.
+ * repeat tests in JVMs like those of that run. Other threads may ask for the results at any time.
  */
-public final class DeepRun {
-  /** A JVM cannot start and run a test in less time. */
-  private static final long MIN_SHARE_MILLIS = 4_000;
-
-  private static final long PROGRESS_SECONDS = 20;
-
+public final class DeepRun implements AutoCloseable {
   /** Scans the project. */
   public interface Scanner {
     /** Returns the result, given the directories and jars from which the tests loaded main code. */
@@ -59,120 +44,137 @@ public final class DeepRun {
   private final Consumer<String> console;
   private final Tool tool = new Tool(Version.text(), "", "");
   private final Omissions omissions = new Omissions();
+  private final Repeater repeater;
+
+  /**
+   * The suites whose ordinary run has not been read, each with the private directory of its logs.
+   */
+  private final Map<TestSuite, Path> unread = Collections.synchronizedMap(new LinkedHashMap<>());
+
+  private final List<Path> privateDirectories = new CopyOnWriteArrayList<>();
   private final List<OrdinaryRun> suites = new CopyOnWriteArrayList<>();
-  private final List<Batch> batches = new ArrayList<>();
+  private final List<Notice> faults = new CopyOnWriteArrayList<>();
 
-  /** Guarded by this object, like the next three fields. */
-  private final List<Run> finished = new ArrayList<>();
+  /** Held while tests are repeated, because the modules of a build may end at the same time. */
+  private final Object turn = new Object();
 
-  /** By the id of a result, the step that found it first. */
-  private final Map<String, Step> finders = new HashMap<>();
+  /** The suites whose servers may have stopped since they were repeated. Guarded by the turn. */
+  private final Set<OrdinaryRun> repeatedEarly = new HashSet<>();
 
-  private @Nullable Repetition current;
-  private boolean isComplete;
-
-  private volatile boolean isStopped;
-  private volatile long deadline;
+  private volatile boolean isComplete;
 
   /** Creates a run that prints its progress, one line at a time. */
   public DeepRun(DeepOptions options, Consumer<String> console) {
+    this(options, console, Repetition.JVM);
+  }
+
+  DeepRun(DeepOptions options, Consumer<String> console, Repetition.Starter starter) {
     this.options = options;
     this.console = console;
+    this.repeater = new Repeater(options.totalMillis(), console, tool, starter);
+  }
+
+  /**
+   * Makes the JVMs of a suite log their tests. Call this after its options were written, and before
+   * its ordinary run.
+   */
+  public void watch(TestSuite suite) throws IOException, OptionException {
+    Path logs = Files.createTempDirectory("redflag-deep-");
+    privateDirectories.add(logs);
+    Map<Option, String> texts = OptionReader.readSession(suite.directory());
+    texts.put(Option.DEEP, logs.toString());
+    texts.put(Option.FAIL_TESTS, Boolean.toString(suite.isGate() && options.failsTests()));
+    OptionReader.writeSession(texts, suite.directory());
+    Files.deleteIfExists(suite.log());
+    unread.put(suite, logs);
+  }
+
+  /** Reports that the ordinary run of a suite has ended. */
+  public void onEnd(TestSuite suite) throws IOException, OptionException {
+    read(suite);
+  }
+
+  /**
+   * Repeats the tests of a suite whose ordinary run has just ended, while their servers are up. The
+   * suite gets a part of the time that is proportional to its ordinary time.
+   *
+   * @param later the number of suites that are still to come, each of which may take as long
+   */
+  public void repeatNow(TestSuite suite, int later)
+      throws IOException, OptionException, InterruptedException {
+    synchronized (turn) {
+      OrdinaryRun own = read(suite);
+      if (own != null && own.millis() > 0 && !OrdinaryRun.hasUnmatchedExclusion(suites, tool)) {
+        long waiting =
+            isComplete
+                ? own.millis()
+                : suites.stream()
+                    .filter(each -> !repeatedEarly.contains(each))
+                    .mapToLong(OrdinaryRun::millis)
+                    .sum();
+        repeatedEarly.add(own);
+        double share = (double) own.millis() / (waiting + later * own.millis());
+        repeater.repeat(
+            task -> task.type.launch.origin().equals(own), (long) (share * repeater.millisLeft()));
+      }
+    }
   }
 
   /** Runs all steps. A step that breaks leaves a notice that keeps the run from passing. */
-  public void execute(List<? extends TestSuite> ordinary, Scanner scanner)
-      throws IOException, OptionException, InterruptedException {
-    deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(options.totalMillis());
-    for (TestSuite suite : ordinary) {
-      suites.add(new OrdinaryRun(suite, omissions));
-    }
-    plan(scan(scanner));
-    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    try {
-      var unused =
-          timer.scheduleAtFixedRate(
-              this::showProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
-      List<Batch> open = batches;
-      while (!open.isEmpty()) {
-        open = runRound(open);
+  public void execute(Scanner scanner) throws IOException, OptionException, InterruptedException {
+    synchronized (turn) {
+      readAll();
+      scan(scanner);
+      if (suites.stream().allMatch(suite -> suite.countTests() == 0)) {
+        addFault(
+            "nothing was repeated, because the agent saw no test of JUnit or TestNG. To check the classes without tests, run the scan alone.");
+      } else if (OrdinaryRun.hasUnmatchedExclusion(suites, tool)) {
+        addFault(
+            "nothing was repeated, because a pattern that matches no test may be meant for one that must run only once. Correct or remove it, or include the module of its test.");
+      } else {
+        noteIdleSteps();
+        repeater.repeat(
+            task -> !repeatedEarly.contains(task.type.launch.origin()), repeater.millisLeft());
+        repeater.judge();
       }
-    } finally {
-      timer.shutdownNow();
-    }
-    noteWaitingTests();
-    synchronized (this) {
-      isComplete = !isStopped;
+      isComplete = !repeater.isStopped();
     }
   }
 
-  /** Keeps any further JVM from starting. */
-  public void stop() {
-    isStopped = true;
+  /** Returns true if a test or a class has failed in the ordinary runs that have ended. */
+  public boolean hasFailedTest() {
+    return suites.stream().anyMatch(suite -> suite.hasFailure);
   }
 
-  /** Adds a sentence about something else that was not checked. */
-  public void addOmission(String sentence) {
-    omissions.add(sentence);
+  /** Returns true once all steps have run. */
+  public boolean isComplete() {
+    return isComplete;
   }
 
-  /** Returns the marks of the methods that access a likely candidate. */
-  private Set<Integer> scan(Scanner scanner) {
-    console.accept("Redflag: step 2 of " + Step.COUNT + ", the scan; " + timeLeft() + ".");
-    List<Path> code = suites.stream().flatMap(suite -> suite.mainCode.stream()).distinct().toList();
-    Run run;
-    try {
-      run = scanner.scan(code);
-    } catch (IOException e) {
-      omissions.add("the scan was left out: " + e.getMessage() + ".");
-      return Set.of();
+  private void readAll() throws IOException, OptionException {
+    for (TestSuite suite : List.copyOf(unread.keySet())) {
+      read(suite);
     }
-    synchronized (this) {
-      finished.add(run);
-    }
-    return run.openCandidates().stream()
-        .filter(Candidate::isLikely)
-        .flatMap(candidate -> candidate.accesses().stream())
-        .map(access -> MethodMarks.of(access.method()))
-        .collect(Collectors.toSet());
   }
 
-  private void plan(Set<Integer> likely) throws IOException {
-    if (suites.stream().noneMatch(OrdinaryRun::hasTests)) {
-      omissions.add("nothing was repeated, because no test of JUnit or TestNG ran.");
-      return;
-    } else if (OrdinaryRun.hasUnmatchedExclusion(suites, tool)) {
-      String refusal =
-          "nothing was repeated, because a pattern that matches no test may be meant for one that must run only once. Correct or remove it, or include the module of its test.";
-      synchronized (this) {
-        finished.add(
-            new Run(tool, List.of(), Coverage.NONE).withNotice(Notice.Kind.INCOMPLETE, refusal));
-      }
-      return;
+  private @Nullable OrdinaryRun read(TestSuite suite) throws IOException, OptionException {
+    Path logs = unread.remove(suite);
+    if (logs == null) {
+      return null;
     }
+    OrdinaryRun run = new OrdinaryRun(suite, logs, omissions);
+    suites.add(run);
     for (Step step : Step.values()) {
-      String obstacle = obstacleTo(step);
-      int before = batches.size();
-      if (obstacle == null) {
-        addBatches(step, true, likely);
-        addBatches(step, false, likely);
-      }
-      if (batches.size() == before) {
-        omissions.add(
-            "no "
-                + step.noun()
-                + ", because "
-                + (obstacle == null ? step.whyIdle : obstacle)
-                + ".");
+      if (obstacleTo(step, run) == null && !repeater.isStopped()) {
+        repeater.add(step, run);
       }
     }
+    return run;
   }
 
-  private @Nullable String obstacleTo(Step step) {
+  private @Nullable String obstacleTo(Step step, OrdinaryRun suite) {
     try {
-      for (OrdinaryRun suite : suites) {
-        Options.of(Repetition.optionsOf(step, suite.options));
-      }
+      Options.of(step.optionsFrom(suite.options));
     } catch (OptionException e) {
       return String.valueOf(e.getMessage());
     }
@@ -181,141 +183,58 @@ public final class DeepRun {
         : null;
   }
 
-  private void addBatches(Step step, boolean isUrgent, Set<Integer> likely) {
-    for (OrdinaryRun suite : suites) {
-      List<TestClass> classes =
-          suite.repeatable().stream()
-              .filter(
-                  type -> step.fits(type) && isUrgent != Collections.disjoint(type.marks, likely))
-              .toList();
-      if (!classes.isEmpty()) {
-        batches.add(new Batch(step, suite, isUrgent, classes));
-      }
-    }
-  }
-
-  /** Runs each batch once, and returns those that their share of the time has cut off. */
-  private List<Batch> runRound(List<Batch> open)
-      throws IOException, OptionException, InterruptedException {
-    List<Batch> cutOff = new ArrayList<>();
-    List<Step> steps = open.stream().map(batch -> batch.step).distinct().toList();
-    for (int i = 0; i < steps.size(); i++) {
-      Step step = steps.get(i);
-      long reserved = millisLeft() - millisLeft() / (steps.size() - i);
-      List<Batch> own = open.stream().filter(batch -> batch.step == step).toList();
-      for (int j = 0; j < own.size(); j++) {
-        long available = millisLeft() - reserved;
-        long share = own.get(j).shareOf(available, own.subList(j + 1, own.size()));
-        if (available < MIN_SHARE_MILLIS
-            || !tryFinish(own.get(j), Math.max(MIN_SHARE_MILLIS, share))) {
-          cutOff.add(own.get(j));
-        }
-      }
-    }
-    // The last step has had all the time, so another round is worth it only if that one left some.
-    boolean hasTime = millisLeft() >= 2 * MIN_SHARE_MILLIS && cutOff.size() < open.size();
-    return (hasTime && !isStopped) ? cutOff : List.of();
-  }
-
-  /** Runs a batch, and returns false if more time would let more of its tests run. */
-  private boolean tryFinish(Batch batch, long millis)
-      throws IOException, OptionException, InterruptedException {
-    if (isStopped) {
-      return false;
-    }
-    long start = System.nanoTime();
-    try (Repetition repetition = new Repetition(batch, millis)) {
-      synchronized (this) {
-        current = repetition;
-      }
-      try {
-        showProgress();
-        repetition.run();
-      } finally {
-        record(repetition);
-      }
-    }
-    return batch.waiting.isEmpty()
-        || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) < millis / 2;
-  }
-
-  private synchronized void record(Repetition repetition) throws IOException {
-    current = null;
-    Run run = repetition.results(tool, omissions);
-    run.results().forEach(result -> finders.putIfAbsent(result.id(), repetition.batch.step));
-    finished.add(run);
-    repetition.batch.waiting.removeAll(repetition.finishedTests());
-  }
-
-  private void noteWaitingTests() {
+  private void noteIdleSteps() {
     for (Step step : Step.values()) {
-      int waiting = countTests(step, batch -> batch.waiting.size());
-      if (waiting > 0) {
-        omissions.add(
-            step.noun()
-                + " did not reach "
-                + waiting
-                + " of "
-                + Plural.of(countTests(step, batch -> batch.size), "test")
-                + (millisLeft() < 2 * MIN_SHARE_MILLIS
-                    ? "; the option total gives more time."
-                    : "."));
+      if (step.whyIdle != null && !repeater.hasTests(step)) {
+        String reason =
+            suites.stream()
+                .flatMap(suite -> Stream.ofNullable(obstacleTo(step, suite)))
+                .findFirst()
+                .orElse(step.whyIdle);
+        omissions.add("no " + step.noun + ", because " + reason + ".");
       }
     }
   }
 
-  private int countTests(Step step, ToIntFunction<Batch> count) {
-    return batches.stream().filter(batch -> batch.step == step).mapToInt(count).sum();
-  }
-
-  private synchronized void showProgress() {
-    Repetition running = current;
-    if (running == null) {
-      return;
-    }
-    Step step = running.batch.step;
-    int done = countTests(step, batch -> batch.size - batch.waiting.size());
-    try {
-      done += running.finishedTests().size();
-    } catch (IOException e) {
-      // The next line counts them.
-    }
+  private void scan(Scanner scanner) {
     console.accept(
-        "Redflag: step %d of %d, %s: %d of %s%s; %s."
-            .formatted(
-                step.number(),
-                Step.COUNT,
-                step.noun(),
-                done,
-                Plural.of(countTests(step, batch -> batch.size), "test"),
-                running.batch.isUrgent ? ", first those that reach a likely candidate" : "",
-                timeLeft()));
+        "Redflag: step 2 of "
+            + Step.COUNT
+            + ", the scan; "
+            + Repeater.clockTime(repeater.millisLeft())
+            + " left.");
+    long start = System.currentTimeMillis();
+    try {
+      repeater.addScan(
+          scanner.scan(
+              suites.stream().flatMap(suite -> suite.mainCode.stream()).distinct().toList()));
+    } catch (IOException e) {
+      omissions.add("the scan was left out: " + e.getMessage() + ".");
+    }
+    repeater.charge(System.currentTimeMillis() - start);
   }
 
-  private long millisLeft() {
-    return Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+  /** Ends the running repetition, and keeps any further one from starting. */
+  public void stop() {
+    repeater.stop();
   }
 
-  private String timeLeft() {
-    long seconds = millisLeft() / 1_000;
-    return String.format(Locale.ROOT, "%d:%02d left", seconds / 60, seconds % 60);
+  /** Adds a sentence about something else that was not checked. */
+  public void addOmission(String sentence) {
+    omissions.add(sentence);
+  }
+
+  private void addFault(String sentence) {
+    faults.add(new Notice(Notice.Kind.INCOMPLETE, sentence));
   }
 
   /** Returns the ordinary run together with what the steps have found so far. */
-  public synchronized Run addTo(Run ordinary) {
-    ordinary.results().forEach(result -> finders.remove(result.id()));
-    List<Run> runs = new ArrayList<>(finished);
-    try {
-      if (current != null) {
-        runs.add(current.results(tool, omissions));
-      }
-    } catch (IOException e) {
-      // A JVM is replacing its files. They are read again when it has ended.
-    }
-    runs.add(0, ordinary);
-    Run all = Run.merge(runs, tool);
+  public Run addTo(Run ordinary) {
+    Run all = Suspicions.applyTo(Run.merge(repeater.resultsAfter(ordinary), tool));
     // Merging drops a notice that some runs lack, but only the ordinary run judges the options.
-    Set<Notice> notices = new LinkedHashSet<>(omissions.notices(true));
+    Set<Notice> notices = new LinkedHashSet<>(faults);
+    notices.addAll(repeater.faults());
+    notices.addAll(omissions(Omissions::all));
     notices.addAll(ordinary.notices());
     notices.addAll(all.notices());
     if (!isComplete) {
@@ -326,33 +245,39 @@ public final class DeepRun {
     return all.withNotices(List.copyOf(notices));
   }
 
-  /** Returns the closing lines for the console, given the results of {@link #addTo}. */
-  public synchronized String answer(Run all, FailurePolicy policy, String scanCommand) {
-    return new Answer(all, policy, result -> commandFor(result, all, scanCommand))
-        .text(omissions.notices(false));
+  private List<Notice> omissions(Function<Set<String>, String> names) {
+    return Stream.concat(omissions.sentences(names).stream(), repeater.omissions(names).stream())
+        .map(text -> new Notice(Notice.Kind.WARNING, text))
+        .toList();
   }
 
-  /** Returns the command that repeats only the step and the test that showed a result. */
-  private String commandFor(Result result, Run all, String scanCommand) {
-    if (result.family() == Result.Family.CANDIDATE || suites.isEmpty()) {
-      return scanCommand;
+  /** Returns the answer for the console and the report, given the results of {@link #addTo}. */
+  public Digest answer(Run all, FailurePolicy policy, String scanCommand) {
+
+    List<String> coverage = new ArrayList<>();
+    int tests = suites.stream().mapToInt(OrdinaryRun::countTests).sum();
+    if (tests > 0) {
+      int repeatable = tests - suites.stream().mapToInt(suite -> suite.leftOut.size()).sum();
+      coverage.add(
+          "the ordinary run had %s, of which %d may be repeated."
+              .formatted(Plural.of(tests, "test"), repeatable));
     }
-    String test = result.tests().isEmpty() ? null : result.tests().get(0);
-    OrdinaryRun origin =
-        suites.stream()
-            .filter(suite -> test != null && suite.has(test))
-            .findFirst()
-            .orElse(suites.get(0));
-    Step step = finders.get(result.id());
-    Exploration explored = step == Step.EXPLORATION ? all.exploration() : null;
-    String schedule =
-        result instanceof Failure failure
-            ? (failure.replayable() ? failure.schedule() : null)
-            : explored == null ? null : explored.raceSchedules().get(result.id());
-    Map<Option, String> added =
-        schedule != null
-            ? Map.of(Option.REPLAY, schedule)
-            : step == null ? Map.of() : Map.of(step.option, "true");
-    return origin.suite.commandFor(test == null ? null : TestPlan.keyOf(test), added);
+    coverage.addAll(repeater.coverage(all));
+    return repeater.withDiscoveries(
+        found ->
+            new Answer(all, policy, found.originsIn(all, suites, scanCommand))
+                .digest(coverage, omissions(Omissions::first)));
+  }
+
+  /** Ends the run, and deletes the records of the test JVMs. The results stay available. */
+  @Override
+  public void close() {
+    stop();
+    try {
+      readAll(); // A build that has failed early still names its tests, and prints its commands.
+    } catch (IOException | OptionException e) {
+      omissions.add("the logs of the tests could not be read (" + e.getMessage() + ").");
+    }
+    privateDirectories.forEach(directory -> Directories.delete(directory.toFile()));
   }
 }

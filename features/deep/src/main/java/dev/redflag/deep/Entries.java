@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reduces the results of a run to one for each bug, and orders them by their evidence. */
 final class Entries {
@@ -40,6 +41,13 @@ final class Entries {
 
   /** Returns the result that stands for each bug. */
   static List<Result> of(Run run, FailurePolicy policy) {
+    return of(run, policy, result -> "");
+  }
+
+  /**
+   * Returns the result that stands for each bug, and one for each class that was shared on a guess.
+   */
+  static List<Result> of(Run run, FailurePolicy policy, Answer.Origins origins) {
     List<Result> results = new ArrayList<>(run.failures());
     results.addAll(run.rowRaces());
     RaceGroup.of(run.findings()).forEach(group -> results.add(leadOf(group)));
@@ -47,11 +55,17 @@ final class Entries {
         .filter(c -> c.isLikely() && c.provedBy() == null)
         .forEach(results::add);
     results.removeIf(result -> !policy.shows(result));
-    results.sort(Comparator.comparing(Entries::strengthOf).thenComparing(Entries::isMinor));
+    results.sort(
+        Comparator.comparing(Entries::strengthOf)
+            .thenComparing(result -> origins.guessedClassOf(result) != null)
+            .thenComparing(Entries::isMinor)
+            .thenComparing(result -> !isDeadlock(result)));
     Set<String> seen = new HashSet<>();
     List<Result> entries = new ArrayList<>();
     for (Result result : results) {
       List<String> causes = causesOf(result, run);
+      Stream.ofNullable(origins.guessedClassOf(result))
+          .forEach(name -> causes.add("class " + name));
       if (Collections.disjoint(seen, causes)) {
         entries.add(result);
       }
@@ -67,14 +81,17 @@ final class Entries {
   static Strength strengthOf(Result result) {
     if (result.family() == Result.Family.CANDIDATE) {
       return Strength.CANDIDATE;
-    } else if (result.weight() != Result.Weight.FAILS
-        || result.confidence() != Finding.Confidence.PROVED) {
+    } else if (result.weight() != Result.Weight.FAILS) {
       return Strength.SUSPECTED;
+    } else if (result instanceof Finding finding) {
+      Evidence evidence = Evidence.of(finding);
+      return (evidence.harm() != null || evidence.occurred()) ? Strength.HARM : Strength.PROVED;
     }
-    return (isOnLog(result)
-            || (result instanceof Finding finding && Evidence.of(finding).harm() == null))
-        ? Strength.PROVED
-        : Strength.HARM;
+    return isOnLog(result) ? Strength.PROVED : Strength.HARM;
+  }
+
+  private static boolean isDeadlock(Result result) {
+    return result instanceof Finding finding && finding.kind() == Finding.Kind.DEADLOCK;
   }
 
   /** Extra rows in a table that neither call reads may do no harm. */

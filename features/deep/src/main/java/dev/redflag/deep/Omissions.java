@@ -1,85 +1,76 @@
 package dev.redflag.deep;
 
-import dev.redflag.analysis.run.Notice;
-import dev.redflag.deep.agent.TestLog;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What a deep run did not check, and why. Safe for use by several threads. */
+/**
+ * The tests and the steps that a deep run leaves out from the start, and why. Safe for several
+ * threads.
+ */
 final class Omissions {
   private static final int NAMED_TESTS = 10;
 
   /** By the clause that says why they were not repeated. */
-  private final Map<String, Set<String>> tests = new LinkedHashMap<>();
+  private final Map<String, Set<String>> tests = new TreeMap<>();
 
   private final Set<String> hosts = new TreeSet<>();
   private final Set<String> sentences = new LinkedHashSet<>();
 
-  /** Notes the tests that a line of the ordinary run's log keeps from being repeated. */
-  synchronized void addNotRepeated(TestLog.Line line, List<String> concerned) {
-    switch (line.kind()) {
-      case FAILED -> addTests("they failed in the ordinary run", concerned);
-      case PROCESS -> addTests("they start a process", concerned);
-      case HOST -> {
-        hosts.add(line.value());
-        addTests("they write to an address outside loopback", concerned);
-      }
-      default -> {} // A test that skips itself has nothing to check.
-    }
+  /** Notes a test, or a class whose tests never started, with a clause that says why. */
+  synchronized void addNotRepeated(String name, String reason) {
+    tests.computeIfAbsent(reason, key -> new TreeSet<>()).add(name);
   }
 
-  /** Notes an attempt that the agent has refused in a repetition. */
-  synchronized void addRefused(TestLog.Line line, List<String> concerned) {
-    if (line.kind() == TestLog.Kind.HOST) {
-      hosts.add(line.value());
-    }
-    addTests("Redflag stopped their attempt to reach a host or to start a process", concerned);
-  }
-
-  synchronized void addExcluded(String test) {
-    addTests("the option not-repeated names them", List.of(test));
-  }
-
-  private void addTests(String reason, List<String> names) {
-    names.forEach(name -> tests.computeIfAbsent(reason, key -> new TreeSet<>()).add(name));
+  synchronized void addHost(String host) {
+    hosts.add(host);
   }
 
   synchronized void add(String sentence) {
     sentences.add(sentence);
   }
 
-  /** Returns one notice for each cause. Only those for a report name every test. */
-  synchronized List<Notice> notices(boolean isComplete) {
+  /** Returns one sentence for each cause, given what lists the names of tests. */
+  synchronized List<String> sentences(Function<Set<String>, String> names) {
     List<String> lines = new ArrayList<>();
     tests.forEach(
-        (reason, names) ->
-            lines.add("not repeated, because " + reason + ": " + list(names, isComplete) + "."));
+        (reason, some) ->
+            lines.add("not repeated, because " + reason + ": " + names.apply(some) + "."));
     if (!hosts.isEmpty()) {
       lines.add(
           "if repeated calls are safe for "
-              + list(hosts, isComplete)
+              + names.apply(hosts)
               + ", name it in the option allowed-hosts.");
     }
     lines.addAll(sentences);
-    return lines.stream().map(line -> new Notice(Notice.Kind.WARNING, line)).toList();
+    return lines;
   }
 
-  private static String list(Set<String> names, boolean isComplete) {
-    int more = isComplete ? 0 : Math.max(0, names.size() - NAMED_TESTS);
+  /** Lists all names, for a report. */
+  static String all(Set<String> names) {
+    return String.join(", ", names);
+  }
+
+  /** Lists the first names without their packages, for the console. */
+  static String first(Set<String> names) {
+    int more = Math.max(0, names.size() - NAMED_TESTS);
     return names.stream()
-            .limit(names.size() - more)
-            .map(
-                name ->
-                    (isComplete || name.indexOf('#') < 0)
-                        ? name
-                        : name.replaceFirst("^[^#]*\\.", ""))
+            .limit(NAMED_TESTS)
+            .map(name -> name.indexOf('#') < 0 ? name : name.replaceFirst("^[^#]*\\.", ""))
             .collect(Collectors.joining(", "))
         + (more == 0 ? "" : " and " + more + " more");
+  }
+
+  /** Returns a file's name, relative to the working directory if it lies there. */
+  static String shown(Path file) {
+    Path here = Path.of("").toAbsolutePath();
+    return (file.startsWith(here) ? here.relativize(file) : file).toString();
   }
 }

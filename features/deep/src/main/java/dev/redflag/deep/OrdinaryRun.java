@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -8,21 +9,27 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.UnmatchedTests;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestLog;
-import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.session.SessionFolder;
+import dev.redflag.text.Quotes;
 import dev.redflag.text.TestPattern;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the logs of a suite's ordinary run say about its tests. */
 final class OrdinaryRun {
@@ -32,98 +39,238 @@ final class OrdinaryRun {
   /** The directories and jars from which the tests have loaded main code. */
   final Set<Path> mainCode = new LinkedHashSet<>();
 
-  private final Map<String, TestClass> classes = new TreeMap<>();
-  private final Set<String> tests = new TreeSet<>();
+  /** The user's files that tests have changed. */
+  final Set<String> changedFiles = new HashSet<>();
 
-  /** Reads the logs, and adds the tests that must not be repeated to the omissions. */
-  OrdinaryRun(TestSuite suite, Omissions omissions) throws IOException, OptionException {
+  /** By class that holds a concurrent collection, the marks of its methods. */
+  final Map<String, List<Integer>> holders = new TreeMap<>();
+
+  /** By test that is not repeated, the reason as a clause. */
+  final Map<String, String> leftOut = new TreeMap<>();
+
+  /** The tests that reach a host or start a process. */
+  final Set<String> leavingMachine = new HashSet<>();
+
+  final boolean hasFailure;
+
+  private final Path logs;
+  private final Map<String, RecordedJvm> jvms = new HashMap<>();
+
+  /**
+   * Every test, also one that is not repeated, with the class through which it was first reached.
+   */
+  private final NavigableMap<String, TestClass> classOf = new TreeMap<>();
+
+  private final Map<String, Set<String>> suiteSetUps = new HashMap<>();
+
+  /**
+   * Reads the logs in a directory, and adds the tests that must not be repeated to the omissions.
+   */
+  OrdinaryRun(TestSuite suite, Path logs, Omissions omissions) throws IOException, OptionException {
     this.suite = suite;
+    this.logs = logs;
     this.options = OptionReader.readSession(suite.directory());
-    List<TestLog.Line> lines = TestLog.readAll(suite.directory());
-    Set<String> leftOut = new HashSet<>();
-    for (TestLog.Line line : lines) {
-      switch (line.kind()) {
-        case PASSED, FAILED, ABORTED -> tests.add(line.subject());
-        case CODE -> mainCode.add(Path.of(line.value()));
-        default -> {}
-      }
-    }
-    for (TestLog.Line line : lines) {
-      switch (line.kind()) {
-        case FAILED, ABORTED, HOST, PROCESS -> {
-          List<String> concerned = testsOf(line.subject());
-          leftOut.addAll(concerned);
-          omissions.addNotRepeated(line, concerned);
-        }
-        default -> {}
-      }
-    }
-    List<String> patterns = Options.of(options).twins().notRepeated();
-    for (String test : tests) {
-      TestClass type = classes.computeIfAbsent(TestId.classOf(test), TestClass::new);
-      if (Stream.of(test, type.name, type.name.split("\\$", 2)[0])
-          .anyMatch(name -> TestPattern.anyMatches(patterns, name))) {
-        omissions.addExcluded(test);
-      } else if (!leftOut.contains(test)) {
-        type.tests.add(test);
-      }
-    }
+    List<TestLog.Line> lines = TestLog.readAll(logs);
+    this.hasFailure = lines.stream().anyMatch(line -> line.kind() == TestLog.Kind.FAILED);
+    addClasses(lines);
+    leaveOutExcluded();
+    lines.forEach(line -> leaveOutAfter(line, omissions));
+    leaveOutUnproven(lines);
+    leftOut.forEach(omissions::addNotRepeated);
     lines.forEach(this::describe);
   }
 
-  private void describe(TestLog.Line line) {
-    TestClass type = classes.get(TestId.classOf(line.subject()));
-    if (type != null && line.kind() == TestLog.Kind.ENTERED) {
-      Stream.of(line.value().split(" ", -1)).map(Integer::valueOf).forEach(type.marks::add);
-    } else if (type != null && type.tests.contains(line.subject())) {
-      type.isConcurrent |= line.kind() == TestLog.Kind.CONCURRENT;
-      type.millis += line.kind() == TestLog.Kind.PASSED ? Long.parseLong(line.value()) : 0;
+  private void addClasses(List<TestLog.Line> lines) throws IOException {
+    Map<List<String>, TestClass> classes = new HashMap<>();
+    for (TestLog.Line line : lines) {
+      if (line.kind() == TestLog.Kind.ORIGIN && hasRecord(line.jvm())) {
+        String[] words = line.value().split(" ", 3);
+        TestClass.Launch launch =
+            new TestClass.Launch(this, line.jvm(), Framework.valueOf(words[0]));
+        classOf.putIfAbsent(
+            line.subject(),
+            classes.computeIfAbsent(
+                List.of(line.jvm(), line.value()),
+                key -> new TestClass(words[2], launch, words[1])));
+      }
     }
   }
 
-  /** Returns a test itself, and for a class or its set-up all tests of that class. */
+  private boolean hasRecord(String jvm) throws IOException {
+    RecordedJvm record = jvms.containsKey(jvm) ? jvms.get(jvm) : RecordedJvm.read(logs, jvm);
+    if (record != null) {
+      jvms.put(jvm, record);
+    }
+    return record != null;
+  }
+
+  private void leaveOutExcluded() throws OptionException {
+    List<String> patterns = Options.of(options).twins().notRepeated();
+    classOf.forEach(
+        (test, type) -> {
+          String name = TestId.classOf(test);
+          if (Stream.of(test, name, name.split("\\$", 2)[0], type.name)
+              .anyMatch(each -> TestPattern.anyMatches(patterns, each))) {
+            leftOut.put(test, "the option not-repeated names them");
+          }
+        });
+  }
+
+  private void leaveOutAfter(TestLog.Line line, Omissions omissions) {
+    String reason =
+        switch (line.kind()) {
+          case FAILED -> "they failed in the ordinary run";
+          case PROCESS -> "they start a process";
+          case HOST -> "they write to an address outside loopback";
+          case FILE -> "they change the file " + Omissions.shown(Path.of(line.value()));
+          default -> null;
+        };
+    List<String> concerned = reason == null ? List.of() : testsOf(line.subject());
+    if (reason != null) {
+      concerned.forEach(test -> leftOut.putIfAbsent(test, reason));
+    }
+    if (line.kind() == TestLog.Kind.HOST || line.kind() == TestLog.Kind.PROCESS) {
+      leavingMachine.addAll(concerned);
+    }
+    if (line.kind() == TestLog.Kind.FILE) {
+      changedFiles.add(line.value());
+    } else if (line.kind() == TestLog.Kind.HOST) {
+      omissions.addHost(line.value());
+    }
+    if (concerned.isEmpty()
+        && !line.subject().isEmpty()) { // A class has ended before its first test.
+      if (line.kind() == TestLog.Kind.FAILED) {
+        omissions.addNotRepeated(line.subject(), "their set-up failed in the ordinary run");
+      } else if (line.kind() == TestLog.Kind.ABORTED && testsOf(line.subject()).isEmpty()) {
+        omissions.addNotRepeated(line.subject(), "their set-up skips them");
+      }
+    }
+  }
+
+  /** Leaves out the tests that have never passed, and those that cannot run without one of them. */
+  private void leaveOutUnproven(List<TestLog.Line> lines) {
+    Set<String> passed = subjectsOf(lines, TestLog.Kind.PASSED);
+    Set<String> unskippable = subjectsOf(lines, TestLog.Kind.UNSKIPPABLE);
+    Set<TestClass> indivisible = new HashSet<>();
+    classOf.forEach(
+        (test, type) -> {
+          if (leftOut.containsKey(test) && unskippable.contains(test)) {
+            indivisible.add(type);
+          } else if (!passed.contains(test)) {
+            leftOut.putIfAbsent(test, "they skip themselves");
+          }
+        });
+    classOf.forEach(
+        (test, type) -> {
+          if (indivisible.contains(type)) {
+            leftOut.putIfAbsent(
+                test, "their runner cannot leave out another test that must run only once");
+          }
+        });
+    Set<String> unsafe = new HashSet<>();
+    for (TestLog.Kind kind :
+        List.of(TestLog.Kind.HOST, TestLog.Kind.PROCESS, TestLog.Kind.FILE, TestLog.Kind.FAILED)) {
+      subjectsOf(lines, kind).stream()
+          .filter(name -> !classOf.containsKey(name))
+          .map(TestId::classOf)
+          .forEach(unsafe::add);
+    }
+    List<String> patterns = Quotes.split(options.getOrDefault(Option.NOT_REPEATED, ""), ":");
+    for (TestLog.Line line : lines) {
+      if (line.kind() == TestLog.Kind.SUITE_SET_UP
+          && !unsafe.contains(line.subject())
+          && !TestPattern.anyMatches(patterns, line.subject())) {
+        suiteSetUps.computeIfAbsent(line.jvm(), jvm -> new TreeSet<>()).add(line.subject());
+      }
+    }
+  }
+
+  private static Set<String> subjectsOf(List<TestLog.Line> lines, TestLog.Kind kind) {
+    return lines.stream()
+        .filter(line -> line.kind() == kind)
+        .map(TestLog.Line::subject)
+        .collect(Collectors.toSet());
+  }
+
+  private void describe(TestLog.Line line) {
+    String test = line.subject();
+    TestClass type = leftOut.containsKey(test) ? null : classOf.get(test);
+    if (line.kind() == TestLog.Kind.CODE) {
+      mainCode.add(Path.of(line.value()));
+    } else if (line.kind() == TestLog.Kind.HOLDER) {
+      holders.put(line.subject(), line.numbers());
+    } else if (type != null) {
+      switch (line.kind()) {
+        case PASSED -> {
+          long setUp = line.numbers().get(1);
+          type.tests.merge(test, (long) line.numbers().get(0), Long::sum);
+          type.setUpMillis += setUp;
+          type.longestSetUp = Math.max(type.longestSetUp, setUp);
+        }
+        case ENTERED -> type.marks.addAll(line.numbers());
+        case CONCURRENT ->
+            type.concurrent.computeIfAbsent(test, key -> new HashSet<>()).addAll(line.numbers());
+        case SHARING -> type.sharing.add(test);
+        case WRITER -> type.writers.add(line.value());
+        default -> {}
+      }
+    }
+  }
+
+  /**
+   * Returns a test itself, and for a class, a suite or a method that sets them up all their tests.
+   */
   List<String> testsOf(String subject) {
+    if (classOf.containsKey(subject)) {
+      return List.of(subject);
+    }
     String type = TestId.classOf(subject);
-    return tests.contains(subject)
-        ? List.of(subject)
-        : tests.stream()
-            .filter(test -> test.startsWith(type + '#') || test.startsWith(type + '$'))
-            .toList();
+    return classOf.entrySet().stream()
+        .filter(
+            test ->
+                test.getKey().startsWith(type + '#')
+                    || test.getKey().startsWith(type + '$')
+                    || test.getValue().name.equals(type))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the class through which a test was reached, or null if this run has no such test. */
+  @Nullable TestClass classOf(String test) {
+    return classOf.get(test);
+  }
+
+  RecordedJvm jvmOf(TestClass.Launch launch) {
+    return Objects.requireNonNull(jvms.get(launch.id()));
+  }
+
+  /** Returns the classes that set up the whole suite, and that may do so again. */
+  Set<String> suiteSetUpsOf(TestClass.Launch launch) {
+    return suiteSetUps.getOrDefault(launch.id(), Set.of());
+  }
+
+  /** Returns the time of the tests that may be repeated. */
+  long millis() {
+    return repeatable().stream().mapToLong(type -> 1 + type.millis()).sum();
+  }
+
+  int countTests() {
+    return classOf.size();
+  }
+
+  /** Returns the classes with a test that may be repeated. */
+  List<TestClass> repeatable() {
+    return classOf.values().stream().distinct().filter(type -> !type.tests.isEmpty()).toList();
   }
 
   /** Returns true if a pattern that excludes tests is unmatched in every one of the runs. */
   static boolean hasUnmatchedExclusion(List<OrdinaryRun> all, Tool tool) throws IOException {
     List<Run> runs = new ArrayList<>();
     for (OrdinaryRun each : all) {
-      if (each.hasTests()) {
+      if (each.countTests() > 0) {
         runs.add(SessionFolder.at(each.suite.directory()).outcome().merged(tool));
       }
     }
     return Run.merge(runs, tool).notices().stream().anyMatch(UnmatchedTests::namesPattern);
-  }
-
-  boolean has(String test) {
-    return tests.contains(TestPlan.keyOf(test));
-  }
-
-  boolean hasTests() {
-    return !tests.isEmpty();
-  }
-
-  /** Returns the classes with a test that may be repeated. */
-  List<TestClass> repeatable() {
-    return classes.values().stream().filter(type -> !type.tests.isEmpty()).toList();
-  }
-
-  /** Returns the known classes that neither have nor enclose one of some tests. */
-  Set<String> classesWithout(Set<String> planned) {
-    Set<String> idle = new TreeSet<>(classes.keySet());
-    for (String test : planned) {
-      String type = TestId.classOf(test);
-      for (int end = type.length(); end > 0; end = type.lastIndexOf('$', end - 1)) {
-        idle.remove(type.substring(0, end));
-      }
-    }
-    return idle;
   }
 }

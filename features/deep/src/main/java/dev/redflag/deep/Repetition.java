@@ -4,176 +4,187 @@ import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
-import dev.redflag.agent.tests.TestId;
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.run.Coverage;
-import dev.redflag.analysis.run.Notice;
-import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Sharing;
-import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.file.Directories;
+import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestLog;
 import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.session.SessionFolder;
-import dev.redflag.text.FirstNames;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a batch, in a directory of its own. */
+/** One JVM that repeats tests, with a private directory of its own. */
 final class Repetition implements AutoCloseable {
-  /** How long a test that has started may continue after the last start. */
-  private static final long MAX_GRACE_MILLIS = 30_000;
+  /** After its time, a test may continue this long, plus a multiple of its ordinary time. */
+  private static final long GRACE_MILLIS = 30_000;
+
+  private static final int GRACE_FACTOR = 5;
+
+  /** The time in which a JVM ends by itself after the grace period, with its report. */
+  private static final long END_MILLIS = 30_000;
 
   /** No single test may use up the time of exploration, however large that is. */
-  private static final String EXPLORATION_PER_TEST = "20s";
+  private static final long SEARCH_MILLIS = 20_000;
 
-  final Batch batch;
+  /** Starts the JVM of a repetition. */
+  interface Starter {
+    /** Returns the process, given the directory with its options and its plan. */
+    Process start(RecordedJvm jvm, Path session, Path log) throws IOException;
+  }
+
+  static final Starter JVM =
+      (jvm, session, log) -> {
+        Process process =
+            jvm.builderFor(session)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+        process.getOutputStream().close();
+        return process;
+      };
+
+  final Step step;
+  final OrdinaryRun origin;
+
+  /** By task, the time after which its tests do not start. */
+  final Map<Task, Long> lastStarts;
+
+  final long graceMillis;
+
+  private final TestClass.Launch launch;
   private final SessionFolder session;
-  private final Set<String> planned;
   private final long end;
-  private volatile boolean hasEndedInTime;
+  private volatile @Nullable Process process;
+  private volatile boolean isCancelled;
 
   /**
    * Writes the options and the plan.
    *
-   * @param millis the time after which its JVMs are stopped
+   * @param lastStarts the tasks in their order, all of one step and one launch
+   * @param deadline when the time of all steps ends
    */
-  Repetition(Batch batch, long millis) throws IOException, OptionException {
-    this.batch = batch;
-    this.planned = Set.copyOf(batch.waiting);
-    long grace = Math.min(MAX_GRACE_MILLIS, millis / 8);
-    Map<Option, String> options = optionsOf(batch.step, batch.origin.options);
-    if (batch.step == Step.EXPLORATION) {
-      long forSchedules = Math.max(millis / 4, millis - grace - batch.ordinaryMillis);
-      options.put(Option.TOTAL, Math.max(1, forSchedules / 1_000) + "s");
-    }
-    BuildLayout layout = BuildLayout.read(batch.origin.suite.directory());
+  Repetition(Map<Task, Long> lastStarts, long deadline) throws IOException, OptionException {
+    Task first = lastStarts.keySet().iterator().next();
+    this.step = first.step;
+    this.launch = first.type.launch;
+    this.origin = launch.origin();
+    this.lastStarts = lastStarts;
+    List<TestClass> classes =
+        lastStarts.keySet().stream().map(task -> task.type).distinct().toList();
+    this.graceMillis =
+        GRACE_MILLIS
+            + GRACE_FACTOR
+                * classes.stream()
+                    .mapToLong(type -> type.longestSetUp + Collections.max(type.tests.values()))
+                    .max()
+                    .orElse(0);
+    long lastStart = Collections.max(lastStarts.values());
+    this.end =
+        Math.min(
+                deadline,
+                Math.max(lastStart, System.currentTimeMillis() + first.type.startMillis()))
+            + graceMillis;
     this.session = SessionFolder.create();
+    writeOptions(lastStart - System.currentTimeMillis() - first.type.startMillis());
+    writePlan(classes, Math.min(deadline, end - graceMillis + GRACE_MILLIS));
+  }
+
+  private void writeOptions(long millis) throws IOException, OptionException {
+    Map<Option, String> options = step.optionsFrom(origin.options);
+    if (step == Step.SHARING) {
+      options.merge(
+          Option.THREAD_SAFE,
+          String.join(":", origin.holders.keySet()),
+          (own, more) -> own + ':' + more);
+    } else if (step == Step.EXPLORATION) {
+      long longest = SEARCH_MILLIS;
+      for (Task task : lastStarts.keySet()) {
+        longest = Math.max(longest, Task.searchMillis(task.type, task.waiting.iterator().next()));
+      }
+      options.putIfAbsent(Option.FOR, longest / 1_000 + "s");
+      options.put(Option.TOTAL, Math.max(1, millis / 1_000) + "s");
+    }
     Path directory = session.path();
     options.put(Option.DEEP, directory.toString());
     OptionReader.writeSession(options, directory);
+    List<BuildLayout.Output> outputs = BuildLayout.read(origin.suite.directory()).outputs();
     // Exploration remembers under this name which tests have waited longest.
-    String name = String.join(" ", "deep", layout.outputs().toString(), batch.waiting.first());
-    new BuildLayout(layout.outputs(), directory, new BuildLayout.Build(directory, name))
-        .writeTo(directory);
-    this.end = System.currentTimeMillis() + millis;
-    new TestPlan(batch.waiting, batch.origin.classesWithout(planned), end - grace, end)
-        .writeTo(directory);
+    String name = String.join(" ", "deep", outputs.toString(), tests().keySet().toString());
+    new BuildLayout(outputs, directory, new BuildLayout.Build(directory, name)).writeTo(directory);
   }
 
-  /** Returns the options of a step, given those of the ordinary run. */
-  static Map<Option, String> optionsOf(Step step, Map<Option, String> ordinary) {
-    Map<Option, String> options = new EnumMap<>(ordinary);
-    options.put(step.option, "true");
-    if (step == Step.EXPLORATION) {
-      options.putIfAbsent(Option.FOR, EXPLORATION_PER_TEST);
-    } else {
-      options.put(Option.NOT_EXPLORED, "*"); // The ordinary run has explored the marked tests.
-    }
-    return options;
+  private void writePlan(List<TestClass> classes, long deadline) throws IOException {
+    Set<String> containers = new LinkedHashSet<>();
+    classes.forEach(type -> containers.add(type.name));
+    containers.addAll(origin.suiteSetUpsOf(launch));
+    RecordedJvm jvm = origin.jvmOf(launch);
+    new TestPlan(
+            tests(),
+            new TestPlan.Launch(
+                launch.framework(),
+                classes.stream().map(type -> type.engine).distinct().toList(),
+                List.copyOf(containers),
+                jvm.properties(),
+                jvm.parameters(),
+                origin.changedFiles,
+                jvm.started(),
+                deadline,
+                end))
+        .writeTo(session.path());
   }
 
-  void run() throws IOException, InterruptedException {
-    batch.origin.suite.repeat(
-        session.path(),
-        end - System.currentTimeMillis(),
-        planned.stream().map(TestId::classOf).collect(Collectors.toSet()));
-    hasEndedInTime = System.currentTimeMillis() < end;
+  /** Returns the tests that still wait, each with the time after which it does not start. */
+  Map<String, Long> tests() {
+    Map<String, Long> tests = new TreeMap<>();
+    lastStarts.forEach((task, time) -> task.waiting.forEach(test -> tests.put(test, time)));
+    return tests;
   }
 
-  /** Returns the planned tests that have had their turn so far. */
-  Set<String> finishedTests() throws IOException {
-    Set<String> finished =
-        subjectsOf(
-            TestLog.Kind.PASSED, TestLog.Kind.FAILED, TestLog.Kind.ABORTED, TestLog.Kind.STOPPED);
-    finished.retainAll(planned);
-    return finished;
-  }
-
-  private Set<String> subjectsOf(TestLog.Kind... kinds) throws IOException {
-    return TestLog.readAll(session.path()).stream()
-        .filter(line -> List.of(kinds).contains(line.kind()))
-        .map(TestLog.Line::subject)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Returns what has been found so far. What was not checked goes to the omissions. */
-  Run results(Tool tool, Omissions omissions) throws IOException {
-    Set<String> refused = new HashSet<>();
-    for (TestLog.Line line : TestLog.readAll(session.path())) {
-      if (line.kind() == TestLog.Kind.HOST || line.kind() == TestLog.Kind.PROCESS) {
-        List<String> concerned = batch.origin.testsOf(line.subject());
-        refused.addAll(concerned);
-        omissions.addRefused(line, concerned);
+  /** Runs the JVM until it has ended. */
+  void run(Starter starter) throws IOException, InterruptedException {
+    Files.createDirectories(origin.suite.log().resolveSibling("."));
+    Process started = starter.start(origin.jvmOf(launch), session.path(), origin.suite.log());
+    process = started;
+    try {
+      if (isCancelled) {
+        started.destroy();
+      }
+      started.waitFor(end + END_MILLIS - System.currentTimeMillis(), TimeUnit.MILLISECONDS);
+    } finally {
+      if (started.isAlive()) {
+        started.descendants().forEach(ProcessHandle::destroyForcibly);
+        started.destroyForcibly().waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
       }
     }
-    Set<String> stopped = subjectsOf(TestLog.Kind.STOPPED);
-    if (!stopped.isEmpty()) {
-      omissions.add(
-          "the time for " + batch.step.noun() + " ended during " + FirstNames.of(stopped) + ".");
-    }
-    SessionFolder.Outcome outcome = session.outcome();
-    Run run = outcome.merged(tool);
-    List<Notice> notices = new ArrayList<>();
-    for (Notice notice : run.notices()) {
-      switch (notice.kind()) {
-        case INCOMPLETE -> notices.add(broken(notice.text()));
-        case WARNING -> notices.add(notice);
-        default -> {} // The ordinary run has judged the options, and a step may find no work.
-      }
-    }
-    if (outcome.attached() == 0 && hasEndedInTime) {
-      notices.add(broken("no test JVM started."));
-    }
-    return new Run(
-        tool,
-        run.findings(),
-        Coverage.NONE.withSharing(withoutTests(run.coverage().sharing())),
-        notices,
-        batch.step == Step.EXPLORATION ? withoutFailuresOf(refused, run.exploration()) : null,
-        run.rehearsals(),
-        null);
   }
 
-  private Notice broken(String cause) {
-    return new Notice(Notice.Kind.INCOMPLETE, "the step " + batch.step.noun() + " broke: " + cause);
+  /** Ends the JVM as Ctrl-C would. Any thread may call this. */
+  void cancel() {
+    isCancelled = true;
+    Process running = process;
+    if (running != null) {
+      running.destroy();
+    }
   }
 
-  /** The ordinary run has counted the tests. */
-  private @Nullable Sharing withoutTests(@Nullable Sharing sharing) {
-    return sharing == null
-        ? null
-        : new Sharing(
-            0, 0, 0, sharing.classes(), null, batch.step == Step.TWINS ? sharing.twins() : null);
+  List<TestLog.Line> log() throws IOException {
+    return TestLog.readAll(session.path());
   }
 
-  /** A test whose connection was refused can fail for that reason alone. */
-  private static @Nullable Exploration withoutFailuresOf(
-      Set<String> tests, @Nullable Exploration all) {
-    return all == null
-        ? null
-        : new Exploration(
-            all.schedules(),
-            all.distinct(),
-            all.uncontrolled(),
-            all.seed(),
-            all.failures().stream()
-                .filter(failure -> !tests.contains(TestPlan.keyOf(String.valueOf(failure.test()))))
-                .toList(),
-            all.raceSchedules(),
-            all.tests());
+  SessionFolder.Outcome outcome() throws IOException {
+    return session.outcome();
   }
 
   @Override
-  public void close() throws IOException {
-    session.close();
+  public void close() {
+    Directories.delete(session.path().toFile());
   }
 }

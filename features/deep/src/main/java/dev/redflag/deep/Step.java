@@ -1,44 +1,66 @@
 package dev.redflag.deep;
 
 import dev.redflag.agent.options.Option;
-import dev.redflag.deep.agent.MethodMarks;
-import java.util.Locale;
+import dev.redflag.detectors.DetectorCatalog;
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The steps that repeat tests, in their order. The ordinary run and the scan precede them. */
 enum Step {
-  REHEARSALS(Option.ROWS, "no repeatable test uses a database"),
-  TWINS(Option.TWINS, "no test can be repeated"),
-  EXPLORATION(Option.EXPLORE, "no repeatable test uses a second thread");
+  REHEARSALS("rehearsals", 3, Option.ROWS, 6, "no repeatable test uses a database"),
+  TWINS("twins", 4, Option.TWINS, 2, "no test can be repeated"),
 
-  private static final int EARLIER_STEPS = 2;
-  static final int COUNT = EARLIER_STEPS + values().length;
+  /** The second pass of twins, which also shares the classes that hold a concurrent collection. */
+  SHARING("twins with shared classes", 4, Option.TWINS, 1, null),
+  EXPLORATION(
+      "exploration", 5, Option.EXPLORE, 1, "no repeatable test runs main code in a second thread");
+
+  static final int COUNT = 5;
+
+  final String noun;
+  final int number;
 
   /** The flag that runs this step alone. */
   final Option option;
 
-  /** Why the step is left out if it has no test. */
-  final String whyIdle;
+  /** The step's part of the time, if all steps have more to do than fits. */
+  final int weight;
 
-  Step(Option option, String whyIdle) {
+  /** Why the step is left out if it has no test; null if that needs no explanation. */
+  final @Nullable String whyIdle;
+
+  Step(String noun, int number, Option option, int weight, @Nullable String whyIdle) {
+    this.noun = noun;
+    this.number = number;
     this.option = option;
+    this.weight = weight;
     this.whyIdle = whyIdle;
   }
 
-  /** Returns true if this step can find something with a class of tests. */
-  boolean fits(TestClass type) {
-    return switch (this) {
-      case REHEARSALS -> type.marks.contains(MethodMarks.DATABASE);
-      case TWINS -> true;
-      case EXPLORATION -> type.isConcurrent;
-    };
+  boolean runsTwins() {
+    return option == Option.TWINS;
   }
 
-  String noun() {
-    return name().toLowerCase(Locale.ROOT);
-  }
-
-  @SuppressWarnings("EnumOrdinal") // The order of the constants is that of the steps.
-  int number() {
-    return EARLIER_STEPS + ordinal() + 1;
+  /** Returns the options of this step, given those of the ordinary run. */
+  Map<Option, String> optionsFrom(Map<Option, String> ordinary) {
+    Map<Option, String> options = new EnumMap<>(ordinary);
+    options.put(option, "true");
+    options.put(Option.FAIL_TESTS, "false");
+    if (this != EXPLORATION) {
+      options.put(Option.NOT_EXPLORED, "*"); // The ordinary run has explored the marked tests.
+    }
+    if (this == REHEARSALS) {
+      options.put(
+          Option.ONLY_PROJECT, "true"); // The ordinary run and twins check the dependencies.
+    }
+    if (runsTwins()
+        && options
+            .getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT)
+            .equals(DetectorCatalog.DEFAULT)) {
+      options.putIfAbsent(Option.DEADLOCKS, "true");
+      options.putIfAbsent(Option.ATOMICITY, "true");
+    }
+    return options;
   }
 }

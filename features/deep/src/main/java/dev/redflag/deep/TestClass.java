@@ -1,21 +1,59 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The tests of one class that may be repeated, as the ordinary run has shown them. */
+/**
+ * An outermost class or suite with its repeatable tests, as the ordinary run has shown them.
+ * Repetitions set it up as a whole.
+ */
 final class TestClass {
-  final String name;
-  final Set<String> tests = new TreeSet<>();
+  /** An estimate of the time until a JVM with the agent starts its test framework. */
+  private static final long BOOT_MILLIS = 2_000;
 
-  /** The {@linkplain MethodMarks marks} of the methods that the class's tests have entered. */
+  /** The classes that have shared a JVM and a framework, and may do so again. */
+  record Launch(OrdinaryRun origin, String id, Framework framework) {}
+
+  final String name;
+  final Launch launch;
+
+  /** The engine of the JUnit Platform, if that runs the class. */
+  final String engine;
+
+  /** By test, its time without the set-up before it. */
+  final Map<String, Long> tests = new TreeMap<>();
+
+  /** The {@linkplain MethodMarks marks} of the methods that the tests have entered. */
   final Set<Integer> marks = new HashSet<>();
 
-  boolean isConcurrent;
-  long millis;
+  /** By test, the marks of the methods that it has run in a second thread. */
+  final Map<String, Set<Integer>> concurrent = new TreeMap<>();
 
-  TestClass(String name) {
+  /** The tests in which two threads have shared a class of the project. */
+  final Set<String> sharing = new HashSet<>();
+
+  /** The methods of main code through which the tests have written to a database. */
+  final Set<String> writers = new TreeSet<>();
+
+  long setUpMillis;
+  long longestSetUp;
+
+  TestClass(String name, Launch launch, String engine) {
     this.name = name;
+    this.launch = launch;
+    this.engine = engine;
+  }
+
+  /** Returns the time from the start of a JVM to that of the first test. */
+  long startMillis() {
+    return BOOT_MILLIS + longestSetUp;
+  }
+
+  long millis() {
+    return setUpMillis + tests.values().stream().mapToLong(Long::longValue).sum();
   }
 }

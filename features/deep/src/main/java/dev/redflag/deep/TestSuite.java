@@ -1,33 +1,41 @@
 package dev.redflag.deep;
 
 import dev.redflag.agent.options.Option;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Tests that have had their ordinary run, and that a build tool or a command can run again. */
+/** The tests of one execution of a build's test runner, or of one command. */
 public interface TestSuite {
-  /** Returns the directory of the ordinary run, with its options and its logs. */
+  /**
+   * The tests that a printed command runs.
+   *
+   * @param classes the outermost classes that a build tool must select; empty for all
+   * @param options the options to add, which also select the tests inside those classes; a flag has
+   *     the value {@code true}
+   */
+  record Selection(List<String> classes, Map<Option, String> options) {}
+
+  /** Returns the directory from which the JVMs of the ordinary run read their options. */
   Path directory();
 
-  /**
-   * Runs the tests with the agent. Their failures and the tool's status do not matter, because the
-   * JVMs leave their results in the directory.
-   *
-   * @param session the directory from which the JVMs read their options
-   * @param millis when the test JVMs stop by themselves, counted from now
-   * @param classes the test classes that have work; the agent skips the others
-   */
-  void repeat(Path session, long millis, Set<String> classes)
-      throws IOException, InterruptedException;
+  /** Returns the file that gets the output of the repetitions. */
+  default Path log() {
+    return directory().resolve("repetitions.log");
+  }
 
   /**
-   * Returns a command that runs one test.
-   *
-   * @param test the test as {@code Class#method}, or null for all
-   * @param options the options to add; a flag has the value {@code true}
+   * Returns true if something may be published after these tests, so that a race must fail them.
    */
-  String commandFor(@Nullable String test, Map<Option, String> options);
+  default boolean isGate() {
+    return false;
+  }
+
+  /** Returns what to do if the tests need servers that had stopped, as a sentence. */
+  default String adviceForServers() {
+    return "If they need a server that the build stops, start it before deep, and keep it running.";
+  }
+
+  /** Returns a command that runs some tests, and that fails if it finds a bug or no test. */
+  String commandFor(Selection selection);
 }

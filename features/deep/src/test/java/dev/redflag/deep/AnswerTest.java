@@ -10,16 +10,13 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.run.Twinning;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -154,17 +151,29 @@ class AnswerTest {
   }
 
   @Test
-  void twinsThatDidNotFinishAreCounted() {
-    List<Remark> unfinished = List.of(new Remark("A#slow", "it ran too long"));
-    Twinning twins =
-        new Twinning(true, 2, 2, unfinished, List.of(), List.of(), List.of(), false, List.of());
-    Run run =
-        new Run(
-            new Tool("0", "", ""),
+  void anEntryPointsAtTheProjectAndNotAtAnAssertionLibrary() {
+    List<RowRace.Step> steps =
+        List.of(
+            new RowRace.Step(
+                1, "select 1", "org.assertj.core.api.Assertions.fail(Assertions.java:1)"),
+            new RowRace.Step(2, "insert into member", "com.acme.Dao.update(Dao.java:2)"));
+    RowRace race =
+        new RowRace(
+            "Members.join",
+            "member",
+            RowPattern.EXTRA_ROW,
+            "A#a",
+            "",
+            steps,
             List.of(),
-            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
-
+            new RowRace.Cause(List.of(), "member", false, ""),
+            null,
+            null);
+    Run run =
+        new Run(new Tool("0", "", ""), List.of(), Coverage.NONE)
+            .withRehearsals(new Rehearsals(List.of(), List.of(race), List.of(), List.of()));
     assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
-        .contains("1 test did not finish as twins");
+        .contains("at com.acme.Dao.update(")
+        .doesNotContain("assertj");
   }
 }

@@ -4,88 +4,225 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Twinning;
 import dev.redflag.analysis.run.Verdict;
+import dev.redflag.deep.agent.RecordedJvm;
+import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.instrument.Selection;
+import dev.redflag.report.session.SessionFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The plan of a deep run, with a suite that starts no JVM. */
+/** The plan of a deep run and its accounts, with repetitions that start no JVM. */
 class DeepRunTest {
-  private static final Run NOTHING =
-      new Run(new Tool("0", "", ""), List.of(), Coverage.NONE, List.of(), null, null, null);
+  private static final Tool TOOL = new Tool("0", "", "");
+  private static final Run NOTHING = new Run(TOOL, List.of(), Coverage.NONE);
 
   @TempDir Path directory;
 
+  private final List<String> log = new ArrayList<>();
+
+  /** The step and the classes of each repetition. */
   private final List<String> repetitions = new ArrayList<>();
-  private final List<Long> shares = new ArrayList<>();
 
-  private final class Suite implements TestSuite {
+  private final Map<String, Map<Option, String>> optionsByStep = new HashMap<>();
+  private final Map<String, TestPlan> plans = new HashMap<>();
+
+  /** Returns what a repetition logs for a test, or null if its JVM does not start. */
+  private Function<String, String> outcome = test -> "PASSED\t" + test + "\t1 0";
+
+  private Run reported = NOTHING;
+  private String answer = "";
+
+  private static final class Ended extends Process {
     @Override
-    public Path directory() {
-      return directory;
+    public OutputStream getOutputStream() {
+      return OutputStream.nullOutputStream();
     }
 
     @Override
-    public void repeat(Path session, long millis, Set<String> classes) {
-      repetitions.add(String.join(" ", new TreeSet<>(classes)));
-      shares.add(millis);
+    public InputStream getInputStream() {
+      return InputStream.nullInputStream();
     }
 
     @Override
-    public String commandFor(String test, Map<Option, String> options) {
-      return "";
+    public InputStream getErrorStream() {
+      return InputStream.nullInputStream();
     }
+
+    @Override
+    public int waitFor() {
+      return 0;
+    }
+
+    @Override
+    public int exitValue() {
+      return 0;
+    }
+
+    @Override
+    public void destroy() {}
   }
 
-  private Run execute(Map<Option, String> given, String... log) throws Exception {
+  /** Adds a test that has passed after a set-up, with lines of the form {@code KIND value}. */
+  private void passed(String test, long setUpSeconds, String... facts) {
+    log.add("ORIGIN\t" + test + "\tJUPITER junit-jupiter " + test.split("[#$]", 2)[0]);
+    log.add("PASSED\t" + test + "\t100 " + setUpSeconds * 1_000);
+    Stream.of(facts)
+        .forEach(
+            fact -> log.add(fact.replaceFirst(" ", Matcher.quoteReplacement('\t' + test + '\t'))));
+  }
+
+  private Process repeat(RecordedJvm jvm, Path session, Path output) throws IOException {
+    TestPlan plan = TestPlan.readFrom(session);
+    Map<Option, String> options;
+    try {
+      options = OptionReader.readSession(session);
+    } catch (OptionException e) {
+      throw new IOException(e);
+    }
+    String step =
+        options.containsKey(Option.THREAD_SAFE)
+            ? "sharing"
+            : Stream.of(Option.ROWS, Option.TWINS, Option.EXPLORE)
+                .filter(options::containsKey)
+                .findFirst()
+                .orElseThrow()
+                .key();
+    repetitions.add(step + ' ' + String.join(" ", plan.launch().containers()));
+    optionsByStep.put(step, options);
+    plans.put(step, plan);
+    List<String> lines = plan.lastStarts().keySet().stream().map(outcome).toList();
+    if (!lines.contains(null)) {
+      Files.write(session.resolve("deep-2.txt"), lines);
+      SessionFile file = SessionFile.enter(session);
+      file.beginWriting();
+      file.write(reported);
+    }
+    return new Ended();
+  }
+
+  private Run execute(Map<Option, String> given) throws Exception {
     DeepOptions options = DeepOptions.of(given);
     OptionReader.writeSession(options.ordinary(), directory);
-    Files.write(
-        directory.resolve("deep-1.txt"),
-        List.of(log).stream().map(line -> line.replace(' ', '\t')).toList());
-    DeepRun deep = new DeepRun(options, line -> {});
-    deep.execute(
-        List.of(new Suite()),
-        code -> {
-          throw new IOException("no classes");
-        });
-    return deep.addTo(NOTHING);
+    try (DeepRun deep = new DeepRun(options, line -> {}, this::repeat)) {
+      deep.watch(
+          new TestSuite() {
+            @Override
+            public Path directory() {
+              return directory;
+            }
+
+            @Override
+            public String commandFor(Selection selection) {
+              return "";
+            }
+          });
+      Path logs = Path.of(OptionReader.readSession(directory).get(Option.DEEP));
+      Files.write(logs.resolve("deep-1.txt"), log);
+      Files.writeString(logs.resolve("record-1.json"), "{'properties': {}, 'parameters': {}}");
+      deep.execute(
+          code -> {
+            throw new IOException("no classes");
+          });
+      Run all = deep.addTo(NOTHING);
+      answer = deep.answer(all, FailurePolicy.ALL, "").text();
+      return all;
+    }
   }
 
   @Test
-  void onlyConcurrentTestsAreExplored() throws Exception {
-    execute(Map.of(), "PASSED A#a 1", "PASSED B#b 1", "CONCURRENT B#b ");
-
-    assertThat(repetitions).containsExactly("A B", "B");
+  void onlyTestsThatRunMainCodeInASecondThreadAreExplored() throws Exception {
+    passed("A#a", 0, "ENTERED 1 2");
+    passed("B#b", 0, "ENTERED 3", "CONCURRENT 3");
+    passed("B#c", 0);
+    execute(Map.of());
+    assertThat(repetitions).containsExactly("twins A B", "explore B");
+    assertThat(plans.get("explore").lastStarts()).containsOnlyKeys("B#b");
   }
 
   @Test
-  void aStepLeavesTimeForTheLaterOnes() throws Exception {
-    execute(Map.of(Option.TOTAL, "1h"), "PASSED A#a 1", "CONCURRENT A#a ");
+  void rehearsalsTakeTheMostNewWritingMethodsPerSecondFirst() throws Exception {
+    passed("Events#a", 20, "ENTERED 0");
+    passed("Few#a", 20, "WRITER create");
+    passed("Many#a", 20, "WRITER create", "WRITER update", "WRITER delete");
+    passed("Other#a", 20, "WRITER assign", "WRITER create");
+    passed("Slow#a", 200, "WRITER purge", "WRITER copy");
+    execute(Map.of(Option.TOTAL, "1h", Option.TWINS, "false"));
+    assertThat(repetitions).containsExactly("rows Many Other Slow Events Few");
+    assertThat(optionsByStep.get("rows")).containsEntry(Option.ONLY_PROJECT, "true");
+  }
 
-    assertThat(shares.get(0)).isLessThanOrEqualTo(1_800_000);
+  @Test
+  void aStepLeavesTimeForTheLaterOnesThatCoverNewCode() throws Exception {
+    passed("New#a", 0, "WRITER create");
+    passed("Old#a", 1, "WRITER create");
+    for (int i = 1; i <= 20; i++) {
+      passed("Unit" + i + "#a", 20, "ENTERED " + i);
+    }
+    execute(Map.of());
+    Map<String, Long> rehearsals = plans.get("rows").lastStarts();
+    assertThat(rehearsals.get("Old#a")).isLessThan(rehearsals.get("New#a"));
+    assertThat(rehearsals.get("New#a")).isLessThan(plans.get("twins").lastStarts().get("Unit1#a"));
+  }
+
+  @Test
+  void aShareThatCannotCoverTheStartGoesToAnEarlierStep() throws Exception {
+    passed("A#a", 1_200, "ENTERED 0 1", "WRITER join", "CONCURRENT 1");
+    execute(Map.of(Option.TOTAL, "33m"));
+    TestPlan plan = plans.get("rows");
+    assertThat(plan.lastStarts().get("A#a")).isEqualTo(plan.launch().deadline());
+  }
+
+  @Test
+  void aRunThatCannotStartARepetitionDoesNotPassAndSaysWhatItNeeds() throws Exception {
+    passed("A#a", 600, "WRITER join", "WRITER leave");
+    Run run = execute(Map.of(Option.TOTAL, "5m"));
+    assertThat(repetitions).isEmpty();
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.INCOMPLETE);
+    assertThat(answer)
+        .containsPattern("Rehearsed 0 of 2 writing methods. All of them need about total=\\d\\dm")
+        .contains("Try total=");
+  }
+
+  @Test
+  void anExtraPassSharesTheClassesThatHoldAConcurrentCollection() throws Exception {
+    log.add("HOLDER\tcom.acme.Notes\t7 8");
+    passed("A#a", 0, "ENTERED 1");
+    passed("B#b", 0, "ENTERED 7");
+    execute(Map.of());
+    assertThat(repetitions).containsExactly("twins B A", "sharing B");
+    assertThat(optionsByStep.get("sharing")).containsEntry(Option.THREAD_SAFE, "com.acme.Notes");
+    assertThat(optionsByStep.get("twins")).containsKeys(Option.DEADLOCKS, Option.ATOMICITY);
   }
 
   @Test
   void anEffectOfASetUpKeepsItsClassAndItsNestedClassesFromRepetition() throws Exception {
-    Run run =
-        execute(
-            Map.of(), "PASSED A#a 1", "PASSED A$In#b 1", "PASSED AB#c 1", "HOST A mail.example");
-
-    assertThat(repetitions).containsExactly("AB");
+    Stream.of("A#a", "A$In#b", "AB#c").forEach(test -> passed(test, 0));
+    log.add("HOST\tA\tmail.example");
+    Run run = execute(Map.of());
+    assertThat(repetitions).containsExactly("twins AB");
     assertThat(run.notices())
         .extracting(Notice::text)
         .contains("not repeated, because they write to an address outside loopback: A#a, A$In#b.");
@@ -93,16 +230,16 @@ class DeepRunTest {
 
   @Test
   void oneFailedVariantKeepsATestFromRepetition() throws Exception {
-    Run run = execute(Map.of(), "PASSED A#a 1", "FAILED A#a 1");
-
+    passed("A#a", 0, "FAILED ");
+    Run run = execute(Map.of());
     assertThat(repetitions).isEmpty();
     assertThat(run.notices()).noneMatch(notice -> notice.kind() == Notice.Kind.INCOMPLETE);
   }
 
   @Test
   void aStepThatIsOffIsNamed() throws Exception {
-    Run run = execute(Map.of(Option.TWINS, "false"), "PASSED A#a 1");
-
+    passed("A#a", 0);
+    Run run = execute(Map.of(Option.TWINS, "false"));
     assertThat(repetitions).isEmpty();
     assertThat(run.notices())
         .extracting(Notice::text)
@@ -111,12 +248,54 @@ class DeepRunTest {
 
   @Test
   void aStepWhoseJvmDoesNotStartKeepsTheRunFromPassing() throws Exception {
-    Run run = execute(Map.of(), "PASSED A#a 1");
-
+    passed("A#a", 0);
+    outcome = test -> null;
+    Run run = execute(Map.of());
     assertThat(run.notices())
         .extracting(Notice::text)
-        .contains("the step twins broke: no test JVM started.");
+        .anyMatch(text -> text.startsWith("the step twins broke: no test JVM started."));
     assertThat(Verdict.of(run, FailurePolicy.ALL)).isNotEqualTo(Verdict.CLEAN);
+  }
+
+  @Test
+  void theCountsOfTwinsAreOfMethodsAndAddUp() throws Exception {
+    Stream.of("A#fine", "A#mocks", "A#slow").forEach(test -> passed(test, 0));
+    List<Remark> unfinished =
+        List.of(
+            new Remark("A#slow[1]", "it ran too long"), new Remark("A#slow[2]", "it ran too long"));
+    Twinning twins =
+        new Twinning(
+            true,
+            4,
+            3,
+            unfinished,
+            List.of(),
+            List.of(new Remark("A#mocks", "mocks")),
+            List.of(),
+            false,
+            List.of());
+    outcome = test -> (test.equals("A#slow") ? "ABORTED\t" : "PASSED\t") + test + "\t";
+    reported =
+        new Run(
+            TOOL,
+            List.of(),
+            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+    execute(Map.of());
+    assertThat(answer)
+        .contains(
+            "Twins finished 1 of 3 tests.",
+            "Twins left out 1 test, because they could not run as twins: A#mocks.",
+            "Twins left out 1 test, because they did not finish as twins: A#slow.");
+  }
+
+  @Test
+  void aTestThatTheGuardHasStoppedIsLeftOutOfTheLaterSteps() throws Exception {
+    passed("A#a", 0, "WRITER create");
+    passed("B#b", 0, "WRITER update");
+    outcome = test -> test.equals("A#a") ? "HOST\tA#a\tmail.example" : "PASSED\tB#b\t1 0";
+    Run run = execute(Map.of());
+    assertThat(repetitions).containsExactly("rows A B", "twins B");
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
   }
 
   @Test

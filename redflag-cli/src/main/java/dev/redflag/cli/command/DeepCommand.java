@@ -24,14 +24,14 @@ import picocli.CommandLine.Spec;
       "  redflag deep -- mvn test",
       "  redflag deep --total 5m --not-repeated MailTest -- gradle test",
       "",
-      "It runs the command, and scans the classes. Then it runs the command again, to repeat the safe tests with rehearsals, as twins and under many schedules. Files and local services see the repeated calls. The report is in redflag-report by default."
+      "It runs the command once, and scans the classes. Then it starts JVMs like those of the tests, to repeat the safe tests with rehearsals, as twins and under many schedules. Files and local services see the repeated calls. The report is in redflag-report by default."
     },
     customSynopsis = "redflag deep [OPTIONS] -- COMMAND [ARG...]",
     sortOptions = false,
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       " 0:nothing that was found fails the run",
-      " *:the command's own status, if it failed before or beside its tests",
+      " *:the command's own status, if it failed and is more than a launcher of tests",
       "66:a bug was found (see --exit-code)",
       "64:usage error",
       "69:nothing was checked",

@@ -61,6 +61,7 @@ final class RunCommand implements Callable<Integer> {
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new RunCommand());
     RunHelp.addOptions(line, option -> true, RunHelp.EVERYDAY);
+    line.getCommandSpec().addOption(option(Option.REPEAT).toBuilder().hidden(true).build());
     RunHelp.addDetectors(line);
     return line.setStopAtPositional(true);
   }

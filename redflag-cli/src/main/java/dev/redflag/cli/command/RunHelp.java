@@ -204,6 +204,7 @@ final class RunHelp {
         "Speed",
         EnumSet.of(Option.PRUNE, Option.CACHE, Option.CACHE_DIR, Option.BACKGROUND_REPORTS));
     List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());
+    rest.removeIf(OptionSpec::hidden);
     StringBuilder out = new StringBuilder();
     groups.forEach(
         (title, options) -> {

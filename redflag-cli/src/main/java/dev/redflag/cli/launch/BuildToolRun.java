@@ -29,9 +29,6 @@ final class BuildToolRun {
       }
       """;
 
-  private static final String IGNORE_FAILURES =
-      "allprojects { tasks.withType(Test).configureEach { ignoreFailures = true } }\n";
-
   private BuildToolRun() {}
 
   /**
@@ -49,33 +46,7 @@ final class BuildToolRun {
     return changed;
   }
 
-  /**
-   * Returns the command with which a build goes on to its other modules after a test has failed.
-   */
-  static List<String> ignoringFailures(List<String> command, Path directory) throws IOException {
-    List<String> changed = new ArrayList<>(command);
-    if (isGradle(command)) {
-      Path script = Files.writeString(directory.resolve("go-on.init.gradle"), IGNORE_FAILURES);
-      changed.addAll(1, List.of("--init-script", script.toString()));
-    } else if (ExploredCommand.isBuild(command)) {
-      changed.add(1, "-Dmaven.test.failure.ignore=true");
-    }
-    return changed;
-  }
-
-  /** Returns the command that runs only one test, if it is that of a build tool. */
-  static List<String> selecting(List<String> command, String test) {
-    List<String> changed = new ArrayList<>(command);
-    if (isGradle(command)) {
-      changed.addAll(List.of("--tests", test.replace('#', '.')));
-    } else if (ExploredCommand.isBuild(command)) {
-      changed.removeIf(word -> word.startsWith("-Dtest="));
-      changed.addAll(List.of("-Dtest=" + test, "-Dsurefire.failIfNoSpecifiedTests=false"));
-    }
-    return changed;
-  }
-
-  private static boolean isGradle(List<String> command) {
+  static boolean isGradle(List<String> command) {
     return GRADLE.matcher(command.get(0)).matches();
   }
 

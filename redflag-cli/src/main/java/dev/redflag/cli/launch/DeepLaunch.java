@@ -5,6 +5,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -14,8 +15,6 @@ import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.deep.DeepOptions;
 import dev.redflag.deep.DeepRun;
-import dev.redflag.deep.TestSuite;
-import dev.redflag.deep.agent.TestLog;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.SessionFolder;
@@ -24,17 +23,12 @@ import dev.redflag.scan.ScanRequest;
 import dev.redflag.scan.StaticScan;
 import dev.redflag.text.Plural;
 import dev.redflag.text.ShellWords;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** A deep search with a command that runs tests, from its options to its exit status. */
 @NullMarked
@@ -43,9 +37,6 @@ public final class DeepLaunch {
 
   /** The file in the report's directory that gets the output of the repetitions. */
   private static final String LOG = "repetitions.log";
-
-  /** The time that a build tool gets to end after its test JVMs have stopped. */
-  private static final long END_MILLIS = 5_000;
 
   private final Map<Option, String> given;
   private final List<String> command;
@@ -77,27 +68,34 @@ public final class DeepLaunch {
     System.err.println(DeepOptions.INTRODUCTION);
     System.err.println(DeepOptions.firstStep());
     try (SessionFolder session = Launch.session(launch.texts())) {
-      Map<Option, String> texts = new EnumMap<>(launch.texts());
-      texts.put(Option.DEEP, session.path().toString());
-      OptionReader.writeSession(texts, session.path());
+      OptionReader.writeSession(launch.texts(), session.path());
+      CommandSuite suite =
+          new CommandSuite(session.path(), launch.options().report().resolve(LOG), given, command);
+      deep.watch(suite);
       int status;
-      try (InterimReports interim = new InterimReports(() -> writeInterim(session))) {
+      try (deep;
+          InterimReports interim = new InterimReports(() -> writeInterim(session))) {
         writeInterim(session);
         interim.writeRegularly(() -> writeInterim(session));
         interim.watch(session.path());
-        status = runOrdinarily(session.path());
-        if (status == 0) {
-          deep.execute(List.of(new Suite(session.path())), this::scan);
+        status = runOrdinarily(suite);
+        if (status == 0 || deep.hasFailedTest()) {
+          deep.execute(this::scan);
         }
       }
       return finish(session, status);
     }
   }
 
-  /** Returns the command's status, but 0 if failed tests explain it. */
-  private int runOrdinarily(Path session)
-      throws CommandException, IOException, InterruptedException {
-    ProcessBuilder builder = builderFor(session).inheritIO();
+  /** Returns the command's status, but 0 if it only launches tests, and failed tests explain it. */
+  private int runOrdinarily(CommandSuite suite)
+      throws CommandException, IOException, InterruptedException, OptionException {
+    Path session = suite.directory();
+    ProcessBuilder builder =
+        Command.withAgent(
+                BuildToolRun.prepare(command, session),
+                AgentFlag.of(AgentFlag.usableJar(agent, session), session))
+            .inheritIO();
     Process process;
     try {
       process = builder.start();
@@ -107,16 +105,8 @@ public final class DeepLaunch {
     Signals.forwardTo(deep::stop, process);
     int status = process.waitFor();
     boolean ranBuildTool = BuildToolRun.stopDaemons(session);
-    boolean isBuild = ranBuildTool && ExploredCommand.isBuild(command);
-    boolean hasFailedTest =
-        TestLog.readAll(session).stream().anyMatch(line -> line.kind() == TestLog.Kind.FAILED);
-    return (hasFailedTest && !isBuild) ? 0 : status;
-  }
-
-  private ProcessBuilder builderFor(Path session) throws IOException {
-    return Command.withAgent(
-        BuildToolRun.prepare(BuildToolRun.ignoringFailures(command, session), session),
-        AgentFlag.of(AgentFlag.usableJar(agent, session), session));
+    deep.onEnd(suite);
+    return (deep.hasFailedTest() && !ranBuildTool) ? 0 : status;
   }
 
   private Run scan(List<Path> mainCode) throws IOException {
@@ -151,77 +141,20 @@ public final class DeepLaunch {
     FailurePolicy policy = chosen.reporting().policy();
     SessionFolder.Outcome ordinary = session.outcome();
     Run run = resultsOf(ordinary);
-    boolean isWritten = ReportFiles.write(run, chosen, ProcessHandle.current().pid());
-    Verdict verdict = ordinary.attached() == 0 ? Verdict.NOTHING_CHECKED : Verdict.of(run, policy);
-    int status = commandStatus == 0 ? ExitStatus.of(verdict, chosen.exitCode()) : commandStatus;
     List<String> scan = new ArrayList<>(List.of("redflag", "scan"));
     scanned.forEach(path -> scan.add(path.toString()));
+    Digest answer = deep.answer(run, policy, ShellWords.join(scan));
+    boolean isWritten = ReportFiles.write(run, answer, chosen, ProcessHandle.current().pid());
+    Verdict verdict = ordinary.attached() == 0 ? Verdict.NOTHING_CHECKED : Verdict.of(run, policy);
+    int status = commandStatus == 0 ? ExitStatus.of(verdict, chosen.exitCode()) : commandStatus;
     String reason = commandStatus == 0 ? verdict.reason(run, policy) : "the command failed";
     System.err.println(
-        deep.answer(run, policy, ShellWords.join(scan))
+        answer.text()
             + "Redflag report: "
             + chosen.report().resolve("index.html")
             + "\n"
             + new RunText(run, policy).summary(Plural.of(ordinary.attached(), "JVM"))
             + (status == 0 ? "" : "; exit status " + status + " because " + reason));
     return (status == 0 && !isWritten) ? ExitStatus.WRONG_USE : status;
-  }
-
-  /** The tests of the command, which can only be run as a whole. */
-  private final class Suite implements TestSuite {
-    private final Path directory;
-    private boolean hasLog;
-
-    Suite(Path directory) {
-      this.directory = directory;
-    }
-
-    @Override
-    public Path directory() {
-      return directory;
-    }
-
-    @Override
-    public void repeat(Path session, long millis, Set<String> classes)
-        throws IOException, InterruptedException {
-      File log = launch.options().report().resolve(LOG).toFile();
-      Process process =
-          builderFor(session)
-              .redirectErrorStream(true)
-              .redirectOutput(
-                  hasLog ? ProcessBuilder.Redirect.appendTo(log) : ProcessBuilder.Redirect.to(log))
-              .start();
-      hasLog = true;
-      process.getOutputStream().close();
-      Signals.forwardTo(deep::stop, process);
-      if (!process.waitFor(millis + END_MILLIS, TimeUnit.MILLISECONDS)) {
-        process.descendants().forEach(ProcessHandle::destroy);
-        process.destroy();
-        if (!process.waitFor(END_MILLIS, TimeUnit.MILLISECONDS)) {
-          process.destroyForcibly();
-        }
-      }
-      BuildToolRun.stopDaemons(session);
-    }
-
-    @Override
-    public String commandFor(@Nullable String test, Map<Option, String> added) {
-      List<String> words = new ArrayList<>(List.of("redflag", "run"));
-      Map<Option, String> all = new EnumMap<>(Option.class);
-      all.putAll(given);
-      List<Option> kept = new ArrayList<>(ReplayCommand.KEPT);
-      if (added.containsKey(Option.ROWS)) { // Otherwise the database would be refused.
-        kept.addAll(List.of(Option.ALLOWED_HOSTS, Option.ROW_HOSTS));
-      }
-      all.keySet().retainAll(kept);
-      all.putAll(added);
-      all.forEach(
-          (option, value) ->
-              words.add(
-                  "--" + option.key() + (option.type() == Option.Type.FLAG ? "" : '=' + value)));
-      words.add("--");
-      words.addAll(test == null ? command : BuildToolRun.selecting(command, test));
-      return ShellWords.join(words);
-    }
   }
 }

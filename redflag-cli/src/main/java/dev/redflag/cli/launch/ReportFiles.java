@@ -1,6 +1,7 @@
 package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.json.JsonReport;
@@ -8,6 +9,7 @@ import dev.redflag.report.source.SourceRoots;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the report files that the options of a launch request. */
 @NullMarked
@@ -21,6 +23,11 @@ final class ReportFiles {
    * @return whether all files were written
    */
   static boolean write(Run run, Options options, long pid) {
+    return write(run, null, options, pid);
+  }
+
+  /** Writes the files, and starts the report with the answer of a search, if there is one. */
+  static boolean write(Run run, @Nullable Digest answer, Options options, long pid) {
     boolean written = true;
     if (options.json() != null) {
       Path file = Path.of(options.json().replace("%p", Long.toString(pid)));
@@ -35,6 +42,7 @@ final class ReportFiles {
       try {
         ReportFolder.write(
             run,
+            answer,
             options.reporting().policy(),
             SourceRoots.orCurrentProject(options.sourceRoots()),
             options.report());

@@ -249,7 +249,7 @@ public final class FindingContexts {
       FindingAccess access, AccessPath path, @Nullable Work work, Attribution attribution) {
     StackTraceElement frame = path.projectFrame();
     String projectFrame = frame == null ? null : Findings.frame(frame);
-    if (work == null || !attribution.tests().contains(work.test())) {
+    if (work == null || !(work.isCertain() || attribution.tests().contains(work.test()))) {
       return new AccessContext(projectFrame, null, List.of(), false);
     }
     String test = work.test().name();

@@ -417,6 +417,12 @@ public enum Option {
       Place.INTERNAL,
       "none",
       "Directory in which the JVMs log their tests for deep."),
+  REPEAT(
+      "repeat",
+      Type.PATTERNS,
+      Place.INTERNAL,
+      "none",
+      "The tests of a command that deep has printed. They run under its guard."),
   JOBS("jobs", Type.NUMBER, Place.INTERNAL, "1", "The number of JVMs that explore a program."),
   LAUNCH(
       "launch",

@@ -45,6 +45,7 @@ import java.util.TreeMap;
  * @param verbose whether more is printed
  * @param launch folder shared with {@code redflag run}, or null
  * @param deep the directory in which tests are logged for {@code redflag deep}, or null
+ * @param repeat the encoded tests of a command that {@code redflag deep} has printed, or null
  * @param chase what the detector racechaser chases; null for every other detector
  * @param pair what the detectors litehb and fullhb check; null for every other detector
  * @param collide how the detector datacollider samples; null for every other detector
@@ -80,6 +81,7 @@ public record Options(
     boolean verbose,
     Path launch,
     Path deep,
+    String repeat,
     ChaseOptions chase,
     SitePair pair,
     CollideOptions collide,
@@ -135,6 +137,7 @@ public record Options(
         flag(Option.VERBOSE, texts),
         path(Option.LAUNCH, texts.get(Option.LAUNCH)),
         path(Option.DEEP, texts.get(Option.DEEP)),
+        texts.get(Option.REPEAT),
         ChaseOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         ChaseOptions.ordered(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),
         CollideOptions.of(texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT), texts),

@@ -39,7 +39,7 @@ public record IdleOptions(
     checkExploration();
     checkDetector();
     checkPruning();
-    if (!options.twins().rows() && options.deep() == null) {
+    if (!options.twins().rows() && options.deep() == null && options.repeat() == null) {
       report("no call was to be rehearsed. Add the option rows", Option.ROW_HOSTS);
     }
     if (!isBuildTool) {

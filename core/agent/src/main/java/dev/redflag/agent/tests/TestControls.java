@@ -49,6 +49,28 @@ public final class TestControls {
     return false;
   }
 
+  /**
+   * Returns true if a test that is known only by its name is skipped, and counts a disabled one.
+   */
+  public boolean trySkip(String name) {
+    if (skips(name) && !leavesOut(name)) {
+      noteSkipped(name);
+    }
+    return skips(name);
+  }
+
+  /** Returns false if {@link #skips} is false for every name. */
+  public boolean maySkipByName() {
+    return !patterns.isEmpty() || observer.mayLeaveOut();
+  }
+
+  /**
+   * Returns true if a feature or the option {@code disabled-tests} leaves out a test or a class.
+   */
+  public boolean skips(String name) {
+    return leavesOut(name) || matches(name) || matches(TestId.classOf(name));
+  }
+
   /** Returns true if a feature does not need this test or container. */
   public boolean leavesOut(@Nullable String name) {
     return name != null && observer.leavesOut(name);
@@ -76,6 +98,9 @@ public final class TestControls {
 
   /** Adds the hint for the first test that fails without a finding, and returns true if it did. */
   public boolean hint(@Nullable String test, @Nullable Object thrown) {
+    if (test != null && thrown instanceof Throwable failure && !(thrown instanceof RaceFailure)) {
+      observer.onFailure(test, failure);
+    }
     if (test == null
         || thrown instanceof RaceFailure
         || extension.isRepeating()

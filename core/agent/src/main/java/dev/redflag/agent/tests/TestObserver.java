@@ -11,8 +11,20 @@ public interface TestObserver {
   /** Reports that a test, a method that sets up tests, or a container of tests starts. */
   default void onStart(TestCase test) {}
 
-  /** Reports the end of what has started. Only a test has a result. */
-  default void onFinish(TestCase test, TestExtension.@Nullable Result result) {}
+  /**
+   * Reports the end of what has started.
+   *
+   * @param isTest false for a container, and for a method that sets up tests
+   */
+  default void onFinish(TestCase test, boolean isTest, TestExtension.@Nullable Result result) {}
+
+  /** Reports that a test, a class or its set-up has failed by itself. */
+  default void onFailure(String name, Throwable thrown) {}
+
+  /** Returns false if {@link #leavesOut} is false for every name. */
+  default boolean mayLeaveOut() {
+    return false;
+  }
 
   /** Returns true if the test or the container of this name is skipped, without a notice. */
   default boolean leavesOut(String name) {

@@ -89,7 +89,7 @@ public final class TestTracker {
             ? TestExtension.Addition.NONE
             : failures.extension().onFinish(finished.node(), finished.test(), result);
     AssertionError ofRaces = failures.finish(finished.test(), added.findings());
-    failures.observer().onFinish(finished.test(), isTest ? result : null);
+    failures.observer().onFinish(finished.test(), isTest, result);
     return added.error() == null ? ofRaces : added.error();
   }
 

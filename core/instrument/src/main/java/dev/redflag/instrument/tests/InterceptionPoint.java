@@ -23,6 +23,7 @@ public enum InterceptionPoint {
   JUNIT4_FAILURE(Kind.ENTRY, "RunNotifier fireTestFailure("),
   JUNIT4_FINISHED(Kind.LAST_ARGUMENT, "RunNotifier fireTestFinished("),
   JUNIT4_IGNORED(Kind.RESULT, "BlockJUnit4ClassRunner isIgnored("),
+  JUNIT4_CLASS(Kind.ENTRY, "ParentRunner|JUnit38ClassRunner run("),
   JUNIT4_CHILDREN(Kind.CALL_RESULT, "ParentRunner runChildren( getFilteredChildren"),
   JUNIT4_PREPARE(Kind.LAST_ARGUMENT, "BlockJUnit4ClassRunner|SpringJUnit4ClassRunner methodBlock("),
   JUNIT4_PREPARED(Kind.RESULT, "BlockJUnit4ClassRunner|SpringJUnit4ClassRunner methodBlock("),

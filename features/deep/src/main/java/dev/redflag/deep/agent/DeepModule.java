@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Registers the part of {@code redflag deep} that runs in the test JVMs. */
 public final class DeepModule implements FeatureModule {
-  private @Nullable TestWatch watch;
+  private @Nullable DeepJvm jvm;
 
   @Override
   public int rank() {
@@ -16,17 +16,15 @@ public final class DeepModule implements FeatureModule {
 
   @Override
   public void join(FullRun run) {
-    if (run.options().deep() != null) {
-      TestWatch created = new TestWatch(run);
-      run.context().tests().observe(created);
-      watch = created;
+    if (run.options().deep() != null || run.options().repeat() != null) {
+      jvm = new DeepJvm(run);
     }
   }
 
   @Override
   public void onStarted(EndReport report) {
-    if (watch != null) {
-      watch.start();
+    if (jvm != null) {
+      jvm.start();
     }
   }
 }

@@ -4,17 +4,21 @@ import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.instrument.classfile.ConstantPools;
+import dev.redflag.instrument.tests.TestFrameworkWeaver;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -30,12 +34,23 @@ public final class MethodMarks implements ClassFileTransformer {
 
   private static final List<String> STATEMENTS = List.of("createStatement", "prepareStatement");
 
-  private final ClassRoles roles;
-  private final Consumer<Path> onMainCode;
+  /** The methods of JDBC that take the text of a statement. */
+  private static final Set<String> WITH_SQL =
+      Set.of("prepareStatement", "execute", "executeUpdate", "executeLargeUpdate", "addBatch");
 
-  MethodMarks(ClassRoles roles, Consumer<Path> onMainCode) {
+  private static final Pattern THREAD_SAFE_COLLECTION =
+      Pattern.compile(
+          "java/util/(concurrent/(Concurrent|CopyOnWrite|\\w*(Queue|Deque))|Vector\\b|Hashtable\\b|Collections\\.synchronized).*");
+
+  private final ClassRoles roles;
+  private final TestLog log;
+  private final Runnable onFramework;
+
+  /** Creates the transformer, given what runs whenever a class of a test framework is loaded. */
+  MethodMarks(ClassRoles roles, TestLog log, Runnable onFramework) {
     this.roles = roles;
-    this.onMainCode = onMainCode;
+    this.log = log;
+    this.onFramework = onFramework;
   }
 
   /** Returns the mark of a method, given as {@code com.acme.Cart.add}. */
@@ -70,53 +85,112 @@ public final class MethodMarks implements ClassFileTransformer {
 
   private byte @Nullable [] weave(
       String className, @Nullable ProtectionDomain domain, byte[] bytes) {
+    if (TestFrameworkWeaver.concerns(className)) {
+      onFramework.run();
+    }
     Path root = roles.locationOf(domain).path();
     boolean isMain = root != null && roles.of(className, domain) == ClassRoles.ClassRole.MAIN;
+    boolean isJdbc =
+        ConstantPools.hasText(bytes, STATEMENTS.get(0))
+            || ConstantPools.hasText(bytes, "executeUpdate");
     if (root != null && isMain) {
-      onMainCode.accept(root);
-    } else if (!ConstantPools.hasText(bytes, STATEMENTS.get(0))) {
+      log.addOnce(TestLog.Kind.CODE, "", root.toString());
+    } else if (!isJdbc) {
       return null;
     }
     ClassReader reader = new ClassReader(bytes);
     ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(
-        new ClassVisitor(Opcodes.ASM9, writer) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access,
-              String name,
-              String descriptor,
-              @Nullable String signature,
-              String @Nullable [] exceptions) {
-            MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-            if (STATEMENTS.contains(name) && descriptor.contains(")Ljava/sql/")) {
-              return new Marking(next, DATABASE);
-            }
-            return isMain ? new Marking(next, of(className + '.' + name)) : next;
-          }
-        },
-        0);
+    MarkedClass marked = new MarkedClass(writer, className, isMain, isJdbc);
+    reader.accept(marked, 0);
+    if (isMain && marked.holdsCollection && !className.matches(".*\\$[\\d$].*")) {
+      log.addOnce(TestLog.Kind.HOLDER, className, marked.marks.toString());
+    }
     return writer.toByteArray();
   }
 
-  private static final class Marking extends MethodVisitor {
-    private final int mark;
+  private static final class MarkedClass extends ClassVisitor {
+    private final String className;
+    private final boolean isMain;
+    private final boolean isJdbc;
 
-    Marking(MethodVisitor next, int mark) {
+    /** The marks of the methods that use an instance. */
+    final StringJoiner marks = new StringJoiner(" ");
+
+    boolean holdsCollection;
+
+    MarkedClass(ClassVisitor next, String className, boolean isMain, boolean isJdbc) {
       super(Opcodes.ASM9, next);
-      this.mark = mark;
+      this.className = className;
+      this.isMain = isMain;
+      this.isJdbc = isJdbc;
     }
 
     @Override
-    public void visitCode() {
-      super.visitCode();
-      super.visitLdcInsn(mark);
-      super.visitMethodInsn(Opcodes.INVOKESTATIC, OutputPatch.HOOK, "onEntry", "(I)V", false);
+    public FieldVisitor visitField(
+        int access,
+        String name,
+        String descriptor,
+        @Nullable String signature,
+        @Nullable Object value) {
+      holdsCollection |=
+          (access & Opcodes.ACC_STATIC) == 0
+              && THREAD_SAFE_COLLECTION.matcher(descriptor.substring(1)).matches();
+      return super.visitField(access, name, descriptor, signature, value);
     }
 
     @Override
-    public void visitMaxs(int stack, int locals) {
-      super.visitMaxs(Math.max(1, stack), locals);
+    public MethodVisitor visitMethod(
+        int access,
+        String name,
+        String descriptor,
+        @Nullable String signature,
+        String @Nullable [] exceptions) {
+      MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
+      boolean isOfInstance = (access & Opcodes.ACC_STATIC) == 0;
+      boolean isStatement = STATEMENTS.contains(name) && descriptor.contains(")Ljava/sql/");
+      boolean hasSql =
+          isJdbc
+              && !isMain
+              && isOfInstance
+              && WITH_SQL.contains(name)
+              && descriptor.startsWith("(Ljava/lang/String;");
+      int mark = isStatement ? DATABASE : of(className + '.' + name);
+      if (isOfInstance && !name.startsWith("<")) {
+        marks.add(Integer.toString(mark));
+      }
+      return new MethodVisitor(Opcodes.ASM9, next) {
+        @Override
+        public void visitCode() {
+          super.visitCode();
+          if (isMain || isStatement) {
+            super.visitLdcInsn(mark);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, OutputPatch.HOOK, "onEntry", "(I)V", false);
+          }
+          if (hasSql) {
+            super.visitVarInsn(Opcodes.ALOAD, 1);
+            super.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                OutputPatch.HOOK,
+                "onStatement",
+                "(Ljava/lang/String;)V",
+                false);
+          }
+        }
+
+        @Override
+        public void visitMethodInsn(
+            int opcode, String owner, String called, String type, boolean isInterface) {
+          holdsCollection |=
+              name.equals("<init>")
+                  && THREAD_SAFE_COLLECTION.matcher(owner + '.' + called).matches();
+          super.visitMethodInsn(opcode, owner, called, type, isInterface);
+        }
+
+        @Override
+        public void visitMaxs(int stack, int locals) {
+          super.visitMaxs(Math.max(1, stack), locals);
+        }
+      };
     }
   }
 }

@@ -7,16 +7,17 @@ import dev.redflag.text.Glob;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that leaves this JVM and the local services, so that repeating it is not known to be
- * safe.
+ * An action that leaves this JVM, the build directory and the local services, so that repeating it
+ * is not known to be safe.
  *
- * @param kind {@code HOST} or {@code PROCESS}
- * @param target the host or the program
+ * @param kind {@code HOST}, {@code PROCESS} or {@code FILE}
+ * @param target the host, the program or the file
  */
 record OutsideEffect(TestLog.Kind kind, String target) {
   /** These talk to the build tool, attach an agent, or ask the system for its name. */
@@ -28,6 +29,31 @@ record OutsideEffect(TestLog.Kind kind, String target) {
           "org.jacoco.",
           "org.sqlite.util.",
           "com.sun.jna.NativeLibrary");
+
+  /** These manage their own files: loggers, embedded databases and test tools. */
+  private static final Prefixes FILE_OWNERS =
+      Prefixes.of(
+          "java.util.logging.",
+          "ch.qos.logback.",
+          "org.apache.log4j.",
+          "org.apache.logging.",
+          "org.jboss.logmanager.",
+          "org.tinylog.",
+          "org.h2.",
+          "org.hsqldb.",
+          "org.apache.derby.",
+          "org.sqlite.",
+          "com.sleepycat.",
+          "org.mapdb.",
+          "org.neo4j.",
+          "net.jqwik.");
+
+  /** Returns the effect of the current thread's change of a file, or null if it does not count. */
+  static @Nullable OutsideEffect ofFile(Path file) {
+    return (isCalledBy(FILE_OWNERS) || isCalledBy(HARMLESS_CALLERS))
+        ? null
+        : new OutsideEffect(TestLog.Kind.FILE, file.toString());
+  }
 
   /**
    * Returns the effect of an attempt by the current thread, or null if it stays on this machine.
@@ -45,7 +71,7 @@ record OutsideEffect(TestLog.Kind kind, String target) {
       // Unlike getHostName, this asks no name server.
       effect = ofHost(new InetSocketAddress(address, 0).getHostString(), address, allowedHosts);
     }
-    return (effect == null || isCallerHarmless()) ? null : effect;
+    return (effect == null || isCalledBy(HARMLESS_CALLERS)) ? null : effect;
   }
 
   private static @Nullable OutsideEffect ofHost(
@@ -63,10 +89,10 @@ record OutsideEffect(TestLog.Kind kind, String target) {
     return new OutsideEffect(TestLog.Kind.HOST, name);
   }
 
-  private static boolean isCallerHarmless() {
+  private static boolean isCalledBy(Prefixes callers) {
     for (StackTraceElement frame : new Throwable().getStackTrace()) {
       String name = frame.getClassName();
-      if (HARMLESS_CALLERS.match(name)) {
+      if (callers.match(name)) {
         return true;
       } else if (!Frames.isJdk(name) && !OwnPackages.contains(name)) {
         return false;

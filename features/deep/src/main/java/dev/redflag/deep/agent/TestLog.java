@@ -10,7 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file in which one JVM logs its tests. Each line has a kind, a subject and a value, separated
@@ -18,57 +23,101 @@ import java.util.List;
  */
 public final class TestLog {
   private static final String PREFIX = "deep-";
+  private static final String SUFFIX = ".txt";
 
   /** What a line says about its subject. */
   public enum Kind {
-    /** The test has passed, in this many milliseconds. */
+    /** The framework, the engine and the outermost container through which the test was reached. */
+    ORIGIN,
+    /** The test's runner cannot be made to skip it. */
+    UNSKIPPABLE,
+    /** The class sets up a whole suite of TestNG. */
+    SUITE_SET_UP,
+    /** The test has passed. The value has its milliseconds, and those of the set-up before it. */
     PASSED,
+    /** The test or the class has failed. The value may have the exception. */
     FAILED,
-    /** The test has skipped itself. */
+    /** The test or the class has skipped itself. */
     ABORTED,
-    /** The test has used a second thread. */
+    /** The test has used a second thread, in which main code has entered these marks. */
     CONCURRENT,
+    /** Two threads of the test have shared a class of the project. */
+    SHARING,
     /** The test, or the set-up of the class, wrote to this host. */
     HOST,
     /** The test, or the set-up of the class, started this program. */
     PROCESS,
-    /**
-     * The tests of the class have entered the methods with these {@linkplain MethodMarks marks}.
-     */
+    /** The test, or the set-up of the class, replaced, moved or deleted this file. */
+    FILE,
+    /** The test has called this method of main code, which wrote to a database. */
+    WRITER,
+    /** The test or its set-up has entered the methods with these {@linkplain MethodMarks marks}. */
     ENTERED,
+    /**
+     * The class holds a concurrent or synchronized collection, and its methods have these marks.
+     */
+    HOLDER,
     /** The directory or jar holds main code of the project. */
     CODE,
-    /** The test was still running at the end of the plan. */
+    /** The test or the class was still running at the end of the grace period. */
     STOPPED
   }
 
-  /** One line of a log. */
-  public record Line(Kind kind, String subject, String value) {}
+  /** One line of the log of a JVM. */
+  public record Line(String jvm, Kind kind, String subject, String value) {
+    /** Returns the words of the value as numbers. */
+    public List<Integer> numbers() {
+      return value.isEmpty()
+          ? List.of()
+          : Stream.of(value.split(" ", -1)).map(Integer::valueOf).toList();
+    }
+  }
 
-  private final Path file;
+  /** Names this JVM. Two JVMs of one build may have the same process id. */
+  final String jvm =
+      Long.toString(System.currentTimeMillis()) + '-' + ProcessHandle.current().pid();
 
-  TestLog(Path directory) {
-    file = directory.resolve(PREFIX + ProcessHandle.current().pid() + ".txt");
+  private final @Nullable Path directory;
+  private final Set<Object> written = new HashSet<>();
+
+  /** Creates a log, which discards its lines if it has no directory. */
+  TestLog(@Nullable Path directory) {
+    this.directory = directory;
+  }
+
+  /** Adds a line, unless this method has added an equal one before. */
+  synchronized void addOnce(Kind kind, String subject, String value) {
+    if (written.add(List.of(kind, subject, value))) {
+      add(kind, subject, value);
+    }
   }
 
   synchronized void add(Kind kind, String subject, String value) {
+    if (directory == null) {
+      return;
+    }
     String line = kind.name() + '\t' + subject + '\t' + value.replaceAll("\\p{Cntrl}", " ") + '\n';
     // A channel would be closed by the interrupt of a test's thread.
-    try (OutputStream out = new FileOutputStream(file.toFile(), true)) {
+    try (OutputStream out =
+        new FileOutputStream(directory.resolve(PREFIX + jvm + SUFFIX).toFile(), true)) {
       out.write(line.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       RunNotices.add(Notice.Kind.INCOMPLETE, "a JVM could not log its tests (" + e + ").");
     }
   }
 
-  /** Reads the complete lines of all logs in a directory. */
+  /**
+   * Reads the complete lines of all logs in a directory, in the order in which the JVMs started.
+   */
   public static List<Line> readAll(Path directory) throws IOException {
     List<Line> lines = new ArrayList<>();
-    for (Path file : Directories.list(directory, PREFIX + "*.txt")) {
+    for (Path file : new TreeSet<>(Directories.list(directory, PREFIX + '*' + SUFFIX))) {
+      String name = String.valueOf(file.getFileName());
+      String jvm = name.substring(PREFIX.length(), name.length() - SUFFIX.length());
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
         String[] parts = line.split("\t", 3);
-        lines.add(new Line(Kind.valueOf(parts[0]), parts[1], parts[2]));
+        lines.add(new Line(jvm, Kind.valueOf(parts[0]), parts[1], parts[2]));
       }
     }
     return lines;

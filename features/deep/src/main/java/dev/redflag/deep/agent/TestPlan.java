@@ -1,63 +1,120 @@
 package dev.redflag.deep.agent;
 
+import com.google.gson.Gson;
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Printable;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the JVMs of one repetition may run. A test that the plan does not name is skipped.
+ * The tests that one JVM repeats. Any other test is skipped.
  *
- * @param tests the tests to run, by their {@linkplain #keyOf keys}
- * @param skippedClasses the known test classes without such a test, which are not even set up
- * @param lastStart the time after which no test starts, in milliseconds since the epoch
- * @param end the time at which a JVM that still runs is stopped
+ * @param lastStarts by the {@linkplain #keyOf key} of a test, the time after which it does not
+ *     start, in milliseconds since the epoch; empty if every test may run
+ * @param launch how the JVM runs them; null if the user's own command does
  */
-public record TestPlan(
-    NavigableSet<String> tests, Set<String> skippedClasses, long lastStart, long end) {
-  private static final String FILE = "plan.txt";
+public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
+  /** The notice for a printed command that has found none of its tests. */
+  public static final String NO_TEST_RAN =
+      "no test of this command ran, so it shows nothing. If a test was renamed, run deep again.";
+
+  private static final String FILE = "plan.json";
+  private static final String ALL = "all";
+
+  /**
+   * How a JVM that Redflag has started runs its tests.
+   *
+   * @param containers the outermost classes, in their order
+   * @param properties the system properties to set first
+   * @param parameters the settings of the framework
+   * @param oldFiles files that existed before the ordinary run, although they have changed since
+   * @param since when the ordinary run started; earlier files belong to the user
+   * @param deadline until when the first test may start, because the start is then paid for
+   * @param end when a test that still runs is stopped
+   */
+  public record Launch(
+      Framework framework,
+      List<String> engines,
+      List<String> containers,
+      Map<String, String> properties,
+      Map<String, String> parameters,
+      Set<String> oldFiles,
+      long since,
+      long deadline,
+      long end) {}
+
+  public TestPlan {
+    lastStarts = new TreeMap<>(lastStarts);
+  }
 
   /** Returns the name of a test without what distinguishes its variants, in one line. */
   public static String keyOf(String test) {
     return Printable.wellFormed(ExploredTest.methodOf(test)).replaceAll("[\\t\\r\\n]", " ");
   }
 
-  /** Returns true for a planned test, and for a container that may hold one. */
-  boolean allows(String name) {
-    String key = keyOf(name);
-    if (key.indexOf('#') < 0) {
-      return !skippedClasses.contains(key);
+  /**
+   * Returns the value of the option {@code repeat} for some tests, or for all if there are none.
+   */
+  public static String encode(Collection<String> tests) {
+    return tests.isEmpty()
+        ? ALL
+        : tests.stream()
+            .map(
+                test ->
+                    URLEncoder.encode(test, StandardCharsets.UTF_8)
+                        .replace("%23", "/")
+                        .replace("*", "%2A"))
+            .collect(Collectors.joining(":"));
+  }
+
+  /** Returns the plan that a value of the option {@code repeat} stands for. */
+  static TestPlan ofCommand(String value) {
+    Map<String, Long> tests = new TreeMap<>();
+    for (String test : value.equals(ALL) ? new String[0] : value.split(":", -1)) {
+      // A stray percent sign stays, and then matches no test.
+      String escaped = test.replace("/", "%23").replaceAll("%(?!\\p{XDigit}{2})", "%25");
+      tests.put(URLDecoder.decode(escaped, StandardCharsets.UTF_8), Long.MAX_VALUE);
     }
-    String inner = tests.ceiling(key + ' '); // Some engines nest tests below the method level.
-    return tests.contains(key) || (inner != null && inner.startsWith(key + ' '));
+    return new TestPlan(tests, null);
+  }
+
+  /** Returns the time until which a test, or a class that has planned tests, may start. */
+  long lastStartOf(String name) {
+    if (lastStarts.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    String key = keyOf(name);
+    NavigableMap<String, Long> sorted = (NavigableMap<String, Long>) lastStarts;
+    long latest = sorted.getOrDefault(key, 0L);
+    // A class has methods and nested classes, and some engines nest tests below a method.
+    for (char separator : (key.indexOf('#') < 0 ? "#$" : " ").toCharArray()) {
+      for (long time : sorted.subMap(key + separator, key + (char) (separator + 1)).values()) {
+        latest = Math.max(latest, time);
+      }
+    }
+    return latest;
   }
 
   public void writeTo(Path directory) throws IOException {
-    List<String> lines = new ArrayList<>(List.of("" + lastStart, "" + end));
-    tests.forEach(test -> lines.add('+' + test));
-    skippedClasses.forEach(type -> lines.add('-' + type));
-    Files.write(directory.resolve(FILE), lines);
+    Files.writeString(directory.resolve(FILE), Printable.wellFormed(new Gson().toJson(this)));
   }
 
   /** Reads the plan in a directory. The ordinary run has none. */
-  static @Nullable TestPlan readFrom(Path directory) throws IOException {
-    if (!Files.exists(directory.resolve(FILE))) {
-      return null;
-    }
-    List<String> lines = Files.readAllLines(directory.resolve(FILE));
-    NavigableSet<String> tests = new TreeSet<>();
-    Set<String> skipped = new HashSet<>();
-    for (String line : lines.subList(2, lines.size())) {
-      (line.startsWith("+") ? tests : skipped).add(line.substring(1));
-    }
-    return new TestPlan(tests, skipped, Long.parseLong(lines.get(0)), Long.parseLong(lines.get(1)));
+  public static @Nullable TestPlan readFrom(Path directory) throws IOException {
+    Path file = directory.resolve(FILE);
+    return Files.exists(file) ? new Gson().fromJson(Files.readString(file), TestPlan.class) : null;
   }
 }

@@ -1,196 +1,210 @@
 package dev.redflag.deep.agent;
 
-import dev.redflag.agent.lifecycle.OwnThread;
-import dev.redflag.agent.mode.FullRun;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestObserver;
-import dev.redflag.agent.tests.TestTracker;
-import dev.redflag.runtime.hook.OutputListener;
+import dev.redflag.analysis.finding.Remark;
+import dev.redflag.runtime.thread.Contacts;
 import dev.redflag.runtime.thread.TestCase;
-import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Work;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.instrument.UnmodifiableClassException;
-import java.nio.file.Path;
 import java.redflag.JvmHook;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs what the tests of this JVM do. In a repetition it also follows the plan, and refuses every
- * {@link OutsideEffect}: a test may set up a shared client that another test had set up in the
- * ordinary run.
+ * Logs the tests of this JVM and what is charged to them, and skips those that a plan leaves out.
  */
-final class TestWatch implements TestObserver, OutputListener {
-  private final FullRun run;
+final class TestWatch implements TestObserver {
+  private static final int MAX_CAUSES = 50;
+
+  /** By mark, the flags of {@link JvmHook} since the last test ended. */
+  final byte[] entered;
+
   private final TestLog log;
   private final @Nullable TestPlan plan;
-  private final boolean[] entered;
+
+  /** A worker of exploration runs what it is asked for, and its test JVM logs the results. */
+  private final boolean isWorker;
 
   /** The start times of what is running, the outermost first. Guarded by this, like all below. */
   private final Map<TestCase, Long> running = new LinkedHashMap<>();
 
-  private final Set<Object> logged = new HashSet<>();
-
   /** The effects between two tests, of which either class may be the cause. */
   private final Set<OutsideEffect> unclaimed = new HashSet<>();
 
+  /** A class that was set up gets its tear-down, even after its time. */
+  private final Set<String> admittedClasses = new HashSet<>();
+
   private String lastClass = "";
+  private long lastEnd = now();
+  private boolean hasStartedTest;
+  private boolean isStopped;
 
-  TestWatch(FullRun run) {
-    this.run = run;
-    this.log = new TestLog(run.options().deep());
-    try {
-      this.plan = TestPlan.readFrom(run.options().deep());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    this.entered = new boolean[plan == null ? MethodMarks.COUNT : 0];
-  }
-
-  /**
-   * Adds the hooks. They follow the detector's, which then sees the classes as in any other run.
-   */
-  void start() {
-    JvmHook.watch(this, entered);
-    try {
-      OutputPatch.install(run.instrumentation());
-    } catch (ClassNotFoundException | UnmodifiableClassException e) {
-      throw new IllegalStateException("the sockets of this JDK cannot be watched", e);
-    }
-    TestPlan known = plan;
-    if (known == null) {
-      run.instrumentation().addTransformer(new MethodMarks(run.roles(), this::addCode), true);
-    } else if (!run.options().explore().worker()) {
-      OwnThread.start("Redflag deadline", () -> stopAt(known.end()));
-    }
-  }
-
-  private synchronized void addCode(Path root) {
-    if (logged.add(root)) {
-      log.add(TestLog.Kind.CODE, "", root.toString());
-    }
-  }
-
-  private void stopAt(long end) {
-    for (long left = end - now(); left > 0; left = end - now()) {
-      try {
-        Thread.sleep(left);
-      } catch (InterruptedException e) {
-        // A test has interrupted every thread.
-      }
-    }
-    TestTracker.unobserved(t -> abandonTests());
-    Runtime.getRuntime().halt(0); // The agent writes its report first.
-  }
-
-  private synchronized boolean abandonTests() {
-    for (TestCase test : running.keySet()) {
-      if (test.isRunningTest()) {
-        log.add(TestLog.Kind.STOPPED, TestPlan.keyOf(test.name()), "");
-      }
-    }
-    run.context().tests().abandonRunningTests();
-    return true;
+  TestWatch(TestLog log, @Nullable TestPlan plan, boolean isWorker) {
+    this.log = log;
+    this.plan = plan;
+    this.isWorker = isWorker;
+    this.entered = new byte[plan == null ? MethodMarks.COUNT : 0];
   }
 
   private static long now() {
     return System.currentTimeMillis();
   }
 
+  synchronized boolean hasStartedTest() {
+    return hasStartedTest;
+  }
+
+  /** Logs what is running, and lets no further test start. */
+  synchronized void stop() {
+    isStopped = true;
+    causes(null).forEach(name -> log.add(TestLog.Kind.STOPPED, name, ""));
+  }
+
   @Override
-  public boolean leavesOut(String name) {
-    return plan != null
-        && !run.options().explore().worker()
-        && (!plan.allows(name) || now() > plan.lastStart());
+  public boolean mayLeaveOut() {
+    return plan != null && !isWorker;
+  }
+
+  @Override
+  public synchronized boolean leavesOut(String name) {
+    if (plan == null || isWorker || admittedClasses.contains(name)) {
+      return false;
+    }
+    long lastStart = plan.lastStartOf(name);
+    TestPlan.Launch launch = plan.launch();
+    if (lastStart > 0 && launch != null && !hasStartedTest) {
+      lastStart = Math.max(lastStart, launch.deadline());
+    }
+    boolean isLeftOut = isStopped || now() > lastStart;
+    if (!isLeftOut && name.indexOf('#') < 0) {
+      admittedClasses.add(name);
+    }
+    return isLeftOut;
   }
 
   @Override
   public synchronized void onStart(TestCase test) {
+    JvmHook.onTestStart();
     running.put(test, now());
     lastClass = TestId.classOf(TestPlan.keyOf(test.name()));
     unclaimed.forEach(effect -> charge(lastClass, effect));
     unclaimed.clear();
-  }
-
-  @Override
-  public synchronized void onFinish(TestCase test, TestExtension.@Nullable Result result) {
-    Long start = running.remove(test);
-    if (result == null || start == null || run.options().explore().worker()) {
-      return;
-    }
-    String key = TestPlan.keyOf(test.name());
-    TestLog.Kind outcome =
-        switch (result) {
-          case SUCCESSFUL -> TestLog.Kind.PASSED;
-          case ABORTED -> TestLog.Kind.ABORTED;
-          case FAILED -> TestLog.Kind.FAILED;
-        };
-    log.add(outcome, key, Long.toString(now() - start));
-    if (test.contacts.usedThread) {
-      log.add(TestLog.Kind.CONCURRENT, key, "");
-    }
-    logEntries(TestId.classOf(key));
-  }
-
-  private void logEntries(String className) {
-    StringJoiner marks = new StringJoiner(" ");
-    for (int mark = 0; mark < entered.length; mark++) {
-      if (entered[mark]) {
-        // A test that runs beside this one may have entered the method too.
-        entered[mark] = running.keySet().stream().anyMatch(TestCase::isRunningTest);
-        marks.add(Integer.toString(mark));
+    if (test.isRunningTest()) {
+      hasStartedTest |=
+          plan == null
+              || plan.lastStarts().isEmpty()
+              || plan.lastStarts().containsKey(TestPlan.keyOf(test.name()));
+      if (running.keySet().stream().filter(TestCase::isRunningTest).count() == 1) {
+        clearOtherThreads();
       }
     }
-    if (marks.length() > 0) {
-      log.add(TestLog.Kind.ENTERED, className, marks.toString());
+  }
+
+  /** What an application's threads do while it starts does not make its first test concurrent. */
+  private void clearOtherThreads() {
+    for (int mark = 0; mark < entered.length; mark++) {
+      entered[mark] = (byte) (entered[mark] & JvmHook.ENTERED);
     }
   }
 
   @Override
-  public void onOutput(Object target) throws IOException {
-    OutsideEffect effect = TestTracker.unobserved(t -> note(t, target));
-    if (effect != null && plan != null) {
-      throw new IOException("Redflag does not let a repeated test reach " + effect.target());
+  public void onFailure(String name, Throwable thrown) {
+    if (isWorker) {
+      return;
+    }
+    List<Throwable> chain =
+        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
+    log.add(
+        TestLog.Kind.FAILED, TestPlan.keyOf(name), Remark.reasonOf(chain.get(chain.size() - 1)));
+  }
+
+  @Override
+  public synchronized void onFinish(
+      TestCase test, boolean isTest, TestExtension.@Nullable Result result) {
+    Long start = running.remove(test);
+    String key = TestPlan.keyOf(test.name());
+    if (start == null || result == null || isWorker) {
+      return;
+    } else if (result != TestExtension.Result.SUCCESSFUL) {
+      log.add(
+          result == TestExtension.Result.FAILED ? TestLog.Kind.FAILED : TestLog.Kind.ABORTED,
+          key,
+          "");
+    } else if (isTest) {
+      log.add(TestLog.Kind.PASSED, key, (now() - start) + " " + Math.max(0, start - lastEnd));
+    }
+    if (isTest) {
+      lastEnd = now();
+      logEntries(key, test.contacts);
     }
   }
 
-  private @Nullable OutsideEffect note(ThreadState t, Object target) {
-    OutsideEffect effect = OutsideEffect.of(target, run.options().twins().rowHosts());
-    if (effect != null) {
-      chargeCauses(t.history.work, effect);
+  private void logEntries(String key, Contacts contacts) {
+    // A test that runs beside this one may have entered the same methods.
+    boolean isAlone = running.keySet().stream().noneMatch(TestCase::isRunningTest);
+    StringJoiner all = new StringJoiner(" ");
+    StringJoiner beside = new StringJoiner(" ");
+    for (int mark = 0; mark < entered.length; mark++) {
+      if (entered[mark] != 0) {
+        all.add(Integer.toString(mark));
+        if (mark != MethodMarks.DATABASE && (entered[mark] & JvmHook.ENTERED_BESIDE_TEST) != 0) {
+          beside.add(Integer.toString(mark));
+        }
+        entered[mark] = isAlone ? 0 : entered[mark];
+      }
     }
-    return effect;
+    if (all.length() > 0) {
+      log.add(TestLog.Kind.ENTERED, key, all.toString());
+    }
+    if (contacts.usedThread && beside.length() > 0) {
+      log.add(TestLog.Kind.CONCURRENT, key, beside.toString());
+    }
+    if (contacts.sharedAClass) {
+      log.add(TestLog.Kind.SHARING, key, "");
+    }
   }
 
-  /** Charges every test that may be the cause, or else the class that is being set up. */
-  private synchronized void chargeCauses(@Nullable Work work, OutsideEffect effect) {
+  /** Logs that the running tests have called a method that writes to a database. */
+  synchronized void chargeWriter(String method) {
+    running.keySet().stream()
+        .filter(TestCase::isRunningTest)
+        .forEach(test -> log.addOnce(TestLog.Kind.WRITER, TestPlan.keyOf(test.name()), method));
+  }
+
+  /** Charges an effect to every test that may be its cause, given the work of its thread. */
+  synchronized void charge(@Nullable Work work, OutsideEffect effect) {
+    if (running.isEmpty()) {
+      unclaimed.add(effect);
+    }
+    causes(work).forEach(name -> charge(name, effect));
+  }
+
+  /** Returns the running tests, or else the class that is being set up or has ended last. */
+  private List<String> causes(@Nullable Work work) {
     List<TestCase> causes = new ArrayList<>(running.keySet());
     if (causes.stream().anyMatch(TestCase::isRunningTest)) {
       causes.removeIf(TestCase::isRunningContainer);
     } else if (!causes.isEmpty()) {
       causes.subList(0, causes.size() - 1).clear();
-    } else {
-      charge(lastClass, effect);
-      unclaimed.add(effect);
     }
+    List<String> names = new ArrayList<>(causes.isEmpty() ? List.of(lastClass) : List.of());
     if (work != null && work.source() == Work.Source.TASK) {
       causes.add(work.test()); // The test may have ended before its task.
     }
-    causes.forEach(cause -> charge(TestPlan.keyOf(cause.name()), effect));
+    causes.forEach(cause -> names.add(TestPlan.keyOf(cause.name())));
+    return names;
   }
 
   private void charge(String name, OutsideEffect effect) {
-    if (!name.isEmpty() && logged.add(List.of(name, effect))) {
-      log.add(effect.kind(), name, effect.target());
-    }
+    log.addOnce(effect.kind(), name, effect.target());
   }
 }

@@ -84,7 +84,9 @@ final class TestNgTwins implements TwinAdapter.Part {
     }
     switch (event.point()) {
       case TESTNG_TEST -> {
-        return runTest(event.arguments(), () -> features.callOriginal(event, "invokeMethod"));
+        return TestNgAdapter.isSkipped(features, event)
+            ? event.passed()
+            : runTest(event.arguments(), () -> features.callOriginal(event, "invokeMethod"));
       }
       case TESTNG_INVOKE -> {
         Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];
@@ -140,25 +142,14 @@ final class TestNgTwins implements TwinAdapter.Part {
       if (outcome != null) {
         throw new InvocationTargetException(outcome);
       }
-    } else if (hasAnnotation(method, "BeforeMethod") && test.round == null) {
+    } else if (TestNgNode.hasAnnotation(method, "BeforeMethod") && test.round == null) {
       test.setUp.add(call);
-    } else if (hasAnnotation(method, "AfterMethod")) {
+    } else if (TestNgNode.hasAnnotation(method, "AfterMethod")) {
       test.tearDown.add(call);
     } else {
       return false;
     }
     return true;
-  }
-
-  /** Returns true if a method has an annotation of TestNG whose simple name matches a pattern. */
-  static boolean hasAnnotation(Method method, String pattern) {
-    return Stream.of(method.getAnnotations())
-        .anyMatch(
-            annotation ->
-                annotation
-                    .annotationType()
-                    .getName()
-                    .matches("org\\.testng\\.annotations\\." + pattern));
   }
 
   /**
@@ -170,7 +161,7 @@ final class TestNgTwins implements TwinAdapter.Part {
           .anyMatch(
               method ->
                   !Modifier.isStatic(method.getModifiers())
-                      && hasAnnotation(method, "Before(Class|Test|Suite|Groups)"))) {
+                      && TestNgNode.hasAnnotation(method, "Before(Class|Test|Suite|Groups)"))) {
         return TestInstances.copyOf(first);
       }
     }
@@ -314,7 +305,7 @@ final class TestNgTwins implements TwinAdapter.Part {
       return null;
     } else if (instance == null
         || !method.getDeclaringClass().isInstance(instance)
-        || !hasAnnotation(method, "(Before|After).*")) {
+        || !TestNgNode.hasAnnotation(method, "(Before|After).*")) {
       return TestHook.PROCEED;
     }
     configure(method, instance, arguments);

@@ -196,8 +196,11 @@ record Weaving(
       IdleOptions.add(Option.ONLY_PROJECT, "pairs and the schedule analyses choose their own code");
       return false;
     }
-    RunNotices.add(
-        Notice.Kind.WARNING, "dependencies were not checked, because of the option only-project.");
+    if (options.deep() == null) { // The other steps of a deep search check them.
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          "dependencies were not checked, because of the option only-project.");
+    }
     return true;
   }
 
@@ -206,7 +209,8 @@ record Weaving(
       return "the code ran only under the scheduler";
     } else if (options.fast() != null) {
       return "fast mode does not record it";
-    } else if (analyses != null || checked != null) {
+    } else if ((analyses != null && (options.deep() == null || options.schedule().predict()))
+        || checked != null) {
       return "it is not recorded together with pairs or the schedule analyses";
     }
     return options.detector().equals(DetectorCatalog.DEFAULT)

@@ -34,6 +34,9 @@ public final class Junit4Adapter implements FrameworkAdapter {
             || Boolean.TRUE.equals(
                 unobserved(t -> skips.trySkip(event.receiver(), event.argument(0))));
       }
+      case JUNIT4_CLASS -> {
+        return event.returnIf(skips.trySkipAll(event.receiver(), event.argument(0)));
+      }
       case JUNIT4_CHILDREN -> {
         unobserved(t -> register(event.receiver()));
         return skips.enabledChildren(event.value(), event.receiver(), event.argument(0));

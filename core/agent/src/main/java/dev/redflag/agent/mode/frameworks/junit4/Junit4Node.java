@@ -11,6 +11,8 @@ import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.ExploredTest;
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +30,21 @@ public record Junit4Node(Object source) implements TestNode {
     String shown = String.valueOf(Reflective.call(description, "getDisplayName"));
     Matcher test = JUNIT4_TEST.matcher(shown);
     return test.matches() ? test.group(2) + "#" + test.group(1) : shown;
+  }
+
+  /** Returns the descriptions of all tests that a runner announces. */
+  public static List<Object> testsOf(Object runner) {
+    List<Object> tests = new ArrayList<>();
+    addTests(Reflective.get(runner, "getDescription"), tests);
+    return tests;
+  }
+
+  private static void addTests(Object description, List<Object> tests) {
+    List<?> children = (List<?>) Reflective.get(description, "getChildren");
+    if (children.isEmpty()) {
+      tests.add(description);
+    }
+    children.forEach(child -> addTests(child, tests));
   }
 
   /** Notes the arguments with which a runner of JUnit 4 is about to run its tests. */

@@ -27,10 +27,35 @@ record Junit4Skips(TestControls controls) {
     Method getTestClass = Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("getTestClass");
     getTestClass.setAccessible(true); // It is protected in early versions.
     Object testClass = Objects.requireNonNull(getTestClass.invoke(runner));
-    return Reflective.type(runner, METHOD).isInstance(child)
-        && controls.trySkip(
-            callAs(testClass, "org.junit.runners.model.TestClass", "getJavaClass"),
-            callAs(child, METHOD, "getMethod"));
+    if (!Reflective.type(runner, METHOD).isInstance(child)) { // It may be a scenario from a file.
+      if (!controls.maySkipByName()) {
+        return false;
+      }
+      Object description = describe(runner, child);
+      String name = Junit4Node.nameOf(description);
+      return name.contains("#")
+          && Reflective.get(description, "isTest").equals(true)
+          && controls.trySkip(name);
+    }
+    return controls.trySkip(
+        callAs(testClass, "org.junit.runners.model.TestClass", "getJavaClass"),
+        callAs(child, METHOD, "getMethod"));
+  }
+
+  /** Returns true if all tests of a runner are skipped, so that its class needs no set-up. */
+  boolean trySkipAll(Object runner, Object notifier) {
+    List<Object> tests =
+        controls.maySkipByName() ? unobserved(t -> Junit4Node.testsOf(runner)) : null;
+    boolean skips = tests != null && Boolean.TRUE.equals(unobserved(t -> trySkipAll(tests)));
+    if (tests != null && skips) {
+      report(tests, notifier);
+    }
+    return skips;
+  }
+
+  private boolean trySkipAll(List<Object> tests) {
+    List<String> names = tests.stream().map(Junit4Node::nameOf).toList();
+    return names.stream().allMatch(controls::skips) && names.stream().allMatch(controls::trySkip);
   }
 
   /** Returns the children that a {@code ParentRunner} is to run. */

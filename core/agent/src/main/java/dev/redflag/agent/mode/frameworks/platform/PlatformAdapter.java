@@ -106,7 +106,7 @@ public final class PlatformAdapter implements FrameworkAdapter {
         || Boolean.TRUE.equals(testSource(descriptor, features.extension::skipsMethod))) {
       return skip.invoke(null, "Redflag runs only one test in this JVM");
     }
-    if (features.controls.leavesOut(PlatformNode.nameOf(descriptor))) {
+    if (isLeftOut(descriptor)) {
       return skip.invoke(null, "Redflag does not repeat it in this JVM");
     }
     // It is null if the platform is older than 1.7, or the engine's tests are not Java methods.
@@ -122,6 +122,19 @@ public final class PlatformAdapter implements FrameworkAdapter {
             JupiterTests.runPrepared(
                 descriptor, Objects.requireNonNull(Reflective.field(task, "context")), null);
     return features.extension.replaces(node, run) ? new TestExtension.NotRun() : null;
+  }
+
+  /** A suite or a feature file is needed if it contains a test that is. */
+  private boolean isLeftOut(Object node) throws ReflectiveOperationException {
+    if (!features.controls.leavesOut(PlatformNode.nameOf(node))) {
+      return false;
+    }
+    for (Object child : PlatformNode.childrenOf(node)) {
+      if (!isLeftOut(child)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Tests the class and the method of a node, and returns null if they cannot be resolved. */
@@ -143,8 +156,8 @@ public final class PlatformAdapter implements FrameworkAdapter {
   }
 
   private void noteSkippedNodes(Object node) throws ReflectiveOperationException {
-    if (callAs(node, PlatformNode.DESCRIPTOR, "getChildren") instanceof Set<?> children
-        && !children.isEmpty()) {
+    Set<?> children = PlatformNode.childrenOf(node);
+    if (!children.isEmpty()) {
       for (Object child : children) {
         noteSkippedNodes(child);
       }

@@ -55,6 +55,21 @@ public record PlatformNode(Object source) implements TestNode {
     return ofParent == null ? shown : ofParent + (ofParent.contains("#") ? " " : "#") + shown;
   }
 
+  static Set<?> childrenOf(Object descriptor) throws ReflectiveOperationException {
+    return callAs(descriptor, DESCRIPTOR, "getChildren") instanceof Set<?> children
+        ? children
+        : Set.of();
+  }
+
+  /** Returns the class that a descriptor stands for, or else its unique id. */
+  public static String selectorOf(Object descriptor) throws ReflectiveOperationException {
+    Object source = orNull(callAs(descriptor, DESCRIPTOR, "getSource"));
+    return String.valueOf(
+        (source != null && source.getClass().getName().equals(CLASS_SOURCE))
+            ? callAs(source, CLASS_SOURCE, "getClassName")
+            : callAs(descriptor, DESCRIPTOR, "getUniqueId"));
+  }
+
   public static String engineOf(Object descriptor) {
     String id = Reflective.get(descriptor, "getUniqueId").toString();
     int start = id.lastIndexOf("[engine:") + "[engine:".length();

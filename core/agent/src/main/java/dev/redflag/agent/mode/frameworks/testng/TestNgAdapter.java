@@ -11,12 +11,18 @@ import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension.Result;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.runtime.thread.ThreadState;
+import java.lang.reflect.Method;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Follows, skips and fails the tests of TestNG. */
 public final class TestNgAdapter implements FrameworkAdapter {
   private final TestFeatures features;
+
+  /** Set while TestNG goes through a skipped test. A timeout runs a method in a new thread. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
+  private final InheritableThreadLocal<@Nullable Boolean> isSkipping =
+      new InheritableThreadLocal<>();
 
   public TestNgAdapter(TestFeatures features) {
     this.features = features;
@@ -27,9 +33,50 @@ public final class TestNgAdapter implements FrameworkAdapter {
     switch (event.point()) {
       case TESTNG_SWITCHED -> unobserved(t -> switchTo(t, event.passed()));
       case TESTNG_LISTENERS -> onInvocation(event);
+      case TESTNG_TEST -> {
+        return isSkipped(features, event) ? passWithoutSetUp(event) : event.passed();
+      }
+      case TESTNG_INVOKE -> {
+        return event.returnIf(
+            features.controls.maySkipByName()
+                && Boolean.TRUE.equals(
+                    unobserved(
+                        t -> configuresSkipped((Method) event.argument(0), event.arguments()[1]))));
+      }
       default -> {}
     }
     return event.passed();
+  }
+
+  /** Returns true if the test of an event of the point {@code TESTNG_TEST} will be skipped. */
+  public static boolean isSkipped(TestFeatures features, Event event) {
+    return features.controls.maySkipByName()
+        && Boolean.TRUE.equals(
+            unobserved(
+                t -> {
+                  TestNgInvocation test = TestNgInvocation.of(event.arguments());
+                  return features.controls.skips(
+                      test.testClass().getName() + '#' + test.methodName());
+                }));
+  }
+
+  private @Nullable Object passWithoutSetUp(Event event) {
+    isSkipping.set(true);
+    try {
+      return features.callOriginal(event, "invokeMethod");
+    } finally {
+      isSkipping.remove();
+    }
+  }
+
+  /** TestNG would call the set-up and the tear-down of a test or a class that is skipped. */
+  private boolean configuresSkipped(Method method, @Nullable Object instance) {
+    if (TestNgNode.hasAnnotation(method, "(Before|After)Method")) {
+      return isSkipping.get() != null;
+    }
+    return instance != null
+        && TestNgNode.hasAnnotation(method, "(Before|After)Class")
+        && features.controls.skips(instance.getClass().getName());
   }
 
   /** Follows the thread's current result, and returns true if a test has started. */
@@ -79,9 +126,15 @@ public final class TestNgAdapter implements FrameworkAdapter {
   }
 
   private boolean trySkip(Object result) throws ReflectiveOperationException {
-    Object method = Objects.requireNonNull(callAs(result, RESULT, "getMethod"));
+    Object method = TestNgNode.methodOf(result);
+    Method declared = TestNgNode.javaMethodOf(method);
+    boolean isBaseDisabled =
+        declared != null && features.controls.isDisabled(declared.getDeclaringClass(), declared);
     return features.controls.trySkip(
-        callAs(method, TestNgNode.METHOD, "getRealClass"), TestNgNode.javaMethodOf(method));
+        (declared != null && isBaseDisabled)
+            ? declared.getDeclaringClass()
+            : TestNgNode.classOf(method),
+        declared);
   }
 
   /** Finishes the running method, and returns its result, which a finding may have changed. */

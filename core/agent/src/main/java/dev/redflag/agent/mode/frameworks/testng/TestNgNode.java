@@ -37,10 +37,24 @@ public record TestNgNode(Object source) implements TestNode {
   /** Returns the name of the method of a TestNG result, or null if it has none yet. */
   public static @Nullable String nameOf(Object result) throws ReflectiveOperationException {
     Object method = callAs(result, RESULT, "getMethod");
-    if (method == null || !(callAs(method, METHOD, "getRealClass") instanceof Class<?> c)) {
-      return null;
-    }
-    return c.getName() + "#" + callAs(method, METHOD, "getMethodName");
+    return method == null
+        ? null
+        : classOf(method).getName() + "#" + callAs(method, METHOD, "getMethodName");
+  }
+
+  /** Returns the class that runs an {@code ITestNGMethod}, which may have inherited it. */
+  public static Class<?> classOf(Object method) throws ReflectiveOperationException {
+    Object owner = callAs(method, METHOD, "getTestClass");
+    return (Class<?>)
+        Objects.requireNonNull(
+            owner == null
+                ? callAs(method, METHOD, "getRealClass")
+                : callAs(owner, "org.testng.IClass", "getRealClass"));
+  }
+
+  /** Returns the {@code ITestNGMethod} of a result. */
+  public static Object methodOf(Object result) throws ReflectiveOperationException {
+    return Objects.requireNonNull(callAs(result, RESULT, "getMethod"));
   }
 
   /** Returns the Java method of an {@code ITestNGMethod}, or null if it is a constructor. */
@@ -74,7 +88,7 @@ public record TestNgNode(Object source) implements TestNode {
   }
 
   /** Returns true if a result belongs to a test, and not to a configuration method. */
-  static boolean isOfTest(Object result) throws ReflectiveOperationException {
+  public static boolean isOfTest(Object result) throws ReflectiveOperationException {
     Object method = callAs(result, RESULT, "getMethod");
     return method != null && Boolean.TRUE.equals(callAs(method, METHOD, "isTest"));
   }
@@ -129,5 +143,16 @@ public record TestNgNode(Object source) implements TestNode {
   @Override
   public @Nullable String classTearDown() {
     return null;
+  }
+
+  /** Returns true if a method has an annotation of TestNG whose simple name matches a pattern. */
+  public static boolean hasAnnotation(Method method, String pattern) {
+    return Stream.of(method.getAnnotations())
+        .anyMatch(
+            annotation ->
+                annotation
+                    .annotationType()
+                    .getName()
+                    .matches("org\\.testng\\.annotations\\." + pattern));
   }
 }

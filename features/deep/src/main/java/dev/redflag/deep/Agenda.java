@@ -1,0 +1,160 @@
+package dev.redflag.deep;
+
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.deep.agent.MethodMarks;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides which tests each step repeats next: those that cover the most new code per second. It
+ * reads no clock.
+ */
+final class Agenda {
+  private static final int LIKELY_CANDIDATE = 1_000;
+  private static final int OTHER_CANDIDATE = 50;
+
+  /** The factor by which an estimate may be too low without taking time from a later step. */
+  private static final int MARGIN = 2;
+
+  private record Rated(Task task, double rate) {}
+
+  private final List<Task> tasks = new ArrayList<>();
+  private final Map<Integer, Integer> ofCandidates = new HashMap<>();
+  private final Set<Integer> holderMarks = new HashSet<>();
+
+  /** Adds the work of a step on a suite. */
+  void add(Step step, OrdinaryRun origin) {
+    origin.holders.values().forEach(holderMarks::addAll);
+    origin.repeatable().forEach(type -> tasks.addAll(Task.of(step, type, holderMarks)));
+  }
+
+  /** Prefers the tests that reach the candidates of the scan. */
+  void prefer(List<Candidate> candidates) {
+    for (Candidate candidate : candidates) {
+      int value = candidate.isLikely() ? LIKELY_CANDIDATE : OTHER_CANDIDATE;
+      candidate
+          .accesses()
+          .forEach(access -> ofCandidates.merge(MethodMarks.of(access.method()), value, Math::max));
+    }
+  }
+
+  List<Task> tasksOf(Step step) {
+    return tasks.stream().filter(task -> task.step == step).toList();
+  }
+
+  /** Returns the waiting tasks that cover something new, in the order of their gain per second. */
+  List<Task> fresh(Step step, Predicate<Task> scope) {
+    Set<Object> covered = new HashSet<>();
+    tasksOf(step).stream()
+        .filter(task -> task.waiting.isEmpty() && task.hasRun)
+        .forEach(task -> covered.addAll(task.covers));
+    PriorityQueue<Rated> queue =
+        new PriorityQueue<>(
+            Comparator.comparingDouble(Rated::rate)
+                .reversed()
+                .thenComparing(rated -> rated.task.waiting.iterator().next()));
+    waiting(step, scope).forEach(task -> queue.add(rate(task, covered)));
+    List<Task> order = new ArrayList<>();
+    // A gain only shrinks, so a task that keeps its rate is still the best.
+    while (!queue.isEmpty() && queue.element().rate > 0) {
+      Rated before = queue.remove();
+      Rated now = rate(before.task, covered);
+      if (now.rate < before.rate) {
+        queue.add(now);
+      } else {
+        order.add(now.task);
+        covered.addAll(now.task.covers);
+      }
+    }
+    return order;
+  }
+
+  private Rated rate(Task task, Set<Object> covered) {
+    return new Rated(task, (double) task.gain(covered, ofCandidates, holderMarks) / task.millis);
+  }
+
+  private List<Task> waiting(Step step, Predicate<Task> scope) {
+    return tasksOf(step).stream().filter(scope).filter(task -> !task.waiting.isEmpty()).toList();
+  }
+
+  /** Returns the estimated time of some tasks, with the starts of their JVMs. */
+  static long millisOf(List<Task> some) {
+    Map<TestClass.Launch, Long> starts = new HashMap<>();
+    some.forEach(task -> starts.putIfAbsent(task.type.launch, task.type.startMillis()));
+    return some.stream().mapToLong(task -> task.millis).sum()
+        + starts.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Returns the time that the later steps need for everything new. */
+  long neededAfter(Step step, Predicate<Task> scope) {
+    return laterThan(step).mapToLong(later -> MARGIN * millisOf(fresh(later, scope))).sum();
+  }
+
+  /**
+   * Returns the part of some time that a step leaves to the later ones. Each gets what it needs, up
+   * to its weighted share, and nothing if that share cannot cover its start or would cost this step
+   * its own.
+   */
+  long reservedAfter(Step step, Predicate<Task> scope, long millis) {
+    Map<Step, List<Task>> work = new EnumMap<>(Step.class);
+    laterThan(step).forEach(later -> work.put(later, fresh(later, scope)));
+    work.values().removeIf(List::isEmpty);
+    int weights = step.weight + work.keySet().stream().mapToInt(later -> later.weight).sum();
+    long available = millis - MARGIN * shortestStart(fresh(step, scope));
+    long reserved = 0;
+    for (Map.Entry<Step, List<Task>> later : work.entrySet()) {
+      long share =
+          Math.min(millis * later.getKey().weight / weights, MARGIN * millisOf(later.getValue()));
+      if (share >= shortestStart(later.getValue()) && reserved + share <= available) {
+        reserved += share;
+      }
+    }
+    return reserved;
+  }
+
+  private static long shortestStart(List<Task> some) {
+    return some.stream().mapToLong(task -> task.type.startMillis()).min().orElse(0);
+  }
+
+  private static Stream<Step> laterThan(Step step) {
+    return Stream.of(Step.values()).filter(other -> other.compareTo(step) > 0);
+  }
+
+  /** Returns the JVMs of a step that has some time, with the most promising one first. */
+  List<Batch> batches(Step step, Predicate<Task> scope, long millis) {
+    List<Task> fresh = fresh(step, scope);
+    List<Task> spare = new ArrayList<>(waiting(step, scope));
+    spare.removeAll(new HashSet<>(fresh));
+    spare.sort(Comparator.comparingLong(task -> task.millis));
+    Map<TestClass.Launch, Long> chosen = new LinkedHashMap<>();
+    long total = 0;
+    for (Task task : fresh) {
+      long cost =
+          total >= millis
+              ? 0
+              : task.millis + (chosen.containsKey(task.type.launch) ? 0 : task.type.startMillis());
+      chosen.merge(task.type.launch, cost, Long::sum);
+      total += cost;
+    }
+    spare.forEach(task -> chosen.putIfAbsent(task.type.launch, 0L));
+    List<Batch> batches = new ArrayList<>();
+    chosen.forEach(
+        (launch, cost) ->
+            batches.add(new Batch(step, launch, in(launch, fresh), in(launch, spare), cost)));
+    return batches;
+  }
+
+  private static List<Task> in(TestClass.Launch launch, List<Task> some) {
+    return some.stream().filter(task -> task.type.launch.equals(launch)).toList();
+  }
+}

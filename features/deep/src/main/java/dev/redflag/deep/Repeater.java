@@ -1,0 +1,287 @@
+package dev.redflag.deep;
+
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.agent.TestLog;
+import dev.redflag.text.Plural;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the repetitions of the {@link Agenda} within the total time, and keeps their results. One
+ * thread repeats at a time, and any other may read the results.
+ */
+final class Repeater {
+  private static final long PROGRESS_SECONDS = 20;
+
+  private final long totalMillis;
+  private final Consumer<String> console;
+  private final Tool tool;
+  private final Repetition.Starter starter;
+
+  /** Guarded by this object, like all fields below. */
+  private final Agenda agenda = new Agenda();
+
+  private final Discoveries discoveries = new Discoveries();
+  private final Map<Step, StepLedger> ledgers = new EnumMap<>(Step.class);
+  private final List<Notice> faults = new ArrayList<>();
+  private @Nullable Repetition current;
+  private boolean isStopped;
+  private boolean hasEnded;
+
+  /** The time that is left, which passes only while a step runs. */
+  private long millisLeft;
+
+  /** When that time ends, while tests are repeated. */
+  private long deadline;
+
+  Repeater(long totalMillis, Consumer<String> console, Tool tool, Repetition.Starter starter) {
+    this.totalMillis = totalMillis;
+    this.millisLeft = totalMillis;
+    this.console = console;
+    this.tool = tool;
+    this.starter = starter;
+  }
+
+  private static long now() {
+    return System.currentTimeMillis();
+  }
+
+  private StepLedger ledgerOf(Step step) {
+    return ledgers.computeIfAbsent(step, StepLedger::new);
+  }
+
+  synchronized void add(Step step, OrdinaryRun suite) {
+    agenda.add(step, suite);
+    ledgerOf(step).plan(agenda.tasksOf(step));
+  }
+
+  synchronized void addScan(Run scan) {
+    discoveries.addScan(scan);
+    agenda.prefer(scan.openCandidates());
+  }
+
+  synchronized boolean hasTests(Step step) {
+    return ledgerOf(step).countPlanned() > 0;
+  }
+
+  synchronized long millisLeft() {
+    return millisLeft;
+  }
+
+  synchronized void charge(long millis) {
+    millisLeft = Math.max(0, millisLeft - millis);
+  }
+
+  /** Runs some tasks for at most this long. Time that one round leaves goes to the next. */
+  void repeat(Predicate<Task> scope, long millis)
+      throws IOException, OptionException, InterruptedException {
+    long start = now();
+    synchronized (this) {
+      deadline = start + millisLeft;
+    }
+    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var unused =
+          timer.scheduleAtFixedRate(
+              this::showProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
+      for (int before = -1; before < countDone(); ) {
+        before = countDone();
+        for (Step step : Step.values()) {
+          runStep(step, scope, start + millis);
+        }
+      }
+    } finally {
+      timer.shutdownNow();
+      charge(now() - start);
+    }
+  }
+
+  private synchronized int countDone() {
+    return ledgers.values().stream().mapToInt(StepLedger::countDone).sum();
+  }
+
+  private void runStep(Step step, Predicate<Task> scope, long end)
+      throws IOException, OptionException, InterruptedException {
+    long freshEnd;
+    long spareEnd;
+    List<Batch> batches;
+    synchronized (this) {
+      freshEnd = end - agenda.reservedAfter(step, scope, end - now());
+      spareEnd = end - agenda.neededAfter(step, scope);
+      batches = agenda.batches(step, scope, freshEnd - now());
+    }
+    long later = batches.stream().mapToLong(Batch::millis).sum();
+    for (Batch batch : batches) {
+      later -= batch.millis();
+      Map<Task, Long> lastStarts = batch.lastStarts(now(), freshEnd, spareEnd, later);
+      if (!lastStarts.isEmpty() && !isStopped()) {
+        run(lastStarts, end);
+      }
+    }
+  }
+
+  private void run(Map<Task, Long> lastStarts, long end)
+      throws IOException, OptionException, InterruptedException {
+    long start = now();
+    try (Repetition repetition = new Repetition(lastStarts, end)) {
+      synchronized (this) {
+        current = repetition;
+        if (isStopped) {
+          repetition.cancel();
+        }
+      }
+      try {
+        showProgress();
+        repetition.run(starter);
+      } finally {
+        record(repetition, now() - start);
+      }
+    }
+  }
+
+  private synchronized void record(Repetition repetition, long millis) throws IOException {
+    current = null;
+    RepetitionResult result = RepetitionResult.of(repetition, tool, !isStopped);
+    discoveries.add(repetition, result.run());
+    ledgerOf(repetition.step).add(repetition, result);
+    ledgerOf(repetition.step).usedMillis += millis;
+    for (Task task : repetition.lastStarts.keySet()) {
+      task.hasRun |= task.waiting.stream().anyMatch(result::hasCovered);
+      task.waiting.removeAll(result.finished());
+      task.waiting.removeAll(result.leftOut().keySet());
+    }
+    result.leftOut().forEach(this::dropIfFinal);
+  }
+
+  private void dropIfFinal(String test, RepetitionResult.Miss miss) {
+    for (Step step : miss.isFinal() ? List.of(Step.values()) : List.<Step>of()) {
+      agenda.tasksOf(step).forEach(task -> task.waiting.remove(test));
+      ledgerOf(step).drop(test, miss);
+    }
+  }
+
+  /** Notes the steps that broke, and a run that has finished no repetition. */
+  synchronized void judge() {
+    hasEnded = !isStopped;
+    ledgers.values().stream()
+        .flatMap(ledger -> Stream.ofNullable(ledger.fault()))
+        .forEach(faults::add);
+    boolean hasPlanned = ledgers.values().stream().anyMatch(ledger -> ledger.countPlanned() > 0);
+    if (faults.isEmpty()
+        && hasPlanned
+        && !isStopped
+        && ledgers.values().stream().noneMatch(StepLedger::hasChecked)) {
+      long needed =
+          Stream.of(Step.values())
+              .flatMap(step -> agenda.tasksOf(step).stream())
+              .mapToLong(task -> task.type.startMillis() + task.millis)
+              .min()
+              .orElse(0);
+      faults.add(
+          new Notice(
+              Notice.Kind.INCOMPLETE,
+              "no repetition finished in the time of the option total. Try total=%dm, or name the tests that hang in not-repeated."
+                  .formatted(1 + TimeUnit.MILLISECONDS.toMinutes(totalMillis + 2 * needed))));
+    }
+  }
+
+  synchronized void stop() {
+    isStopped = true;
+    if (current != null) {
+      current.cancel();
+    }
+  }
+
+  synchronized boolean isStopped() {
+    return isStopped;
+  }
+
+  private synchronized void showProgress() {
+    Repetition running = current;
+    if (running == null) {
+      return;
+    }
+    StepLedger ledger = ledgerOf(running.step);
+    long done = ledger.countDone();
+    try {
+      Set<String> waiting = running.tests().keySet();
+      done +=
+          running.log().stream()
+              .map(TestLog.Line::subject)
+              .filter(waiting::contains)
+              .distinct()
+              .count();
+    } catch (IOException e) {
+      // The next line counts them.
+    }
+    console.accept(
+        "Redflag: step %d of %d, %s: %d of %s; %s left."
+            .formatted(
+                running.step.number,
+                Step.COUNT,
+                running.step.noun,
+                done,
+                Plural.of(ledger.countPlanned(), "test"),
+                clockTime(deadline - now())));
+  }
+
+  /** Returns a duration as minutes and seconds. */
+  static String clockTime(long millis) {
+    long seconds = Math.max(0, millis) / 1_000;
+    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
+  }
+
+  /** Returns the ordinary run, followed by what each repetition has found so far. */
+  synchronized List<Run> resultsAfter(Run ordinary) {
+    List<Run> runs = discoveries.after(ordinary);
+    try {
+      if (current != null) {
+        runs.add(Discoveries.judge(current, RepetitionResult.of(current, tool, false).run()));
+      }
+    } catch (IOException e) {
+      // A JVM is replacing its files. They are read again when it has ended.
+    }
+    return runs;
+  }
+
+  synchronized <T> T withDiscoveries(Function<Discoveries, T> reader) {
+    return reader.apply(discoveries);
+  }
+
+  synchronized List<Notice> faults() {
+    return List.copyOf(faults);
+  }
+
+  /** Returns the sentences that say how far each step got. */
+  synchronized List<String> coverage(Run all) {
+    return Stream.concat(
+            Stream.ofNullable(
+                RowCoverage.of(
+                    all.rehearsals(), agenda, ledgerOf(Step.REHEARSALS).usedMillis, totalMillis)),
+            ledgers.values().stream().flatMap(ledger -> Stream.ofNullable(ledger.summary())))
+        .toList();
+  }
+
+  /** Returns the sentences that name the tests that a step has not finished. */
+  synchronized List<String> omissions(Function<Set<String>, String> names) {
+    return ledgers.values().stream()
+        .flatMap(ledger -> ledger.omissions(names, hasEnded).stream())
+        .toList();
+  }
+}

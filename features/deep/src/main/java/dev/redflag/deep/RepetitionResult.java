@@ -1,0 +1,264 @@
+package dev.redflag.deep;
+
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.finding.Remark;
+import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
+import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.run.Twinning;
+import dev.redflag.deep.agent.TestLog;
+import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.report.session.SessionFolder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one repetition has found, and what has become of its tests.
+ *
+ * @param finished the tests that have passed again
+ * @param leftOut by test that has had its turn in vain, the reason
+ * @param cause the first exception of a test or a class, or an empty string
+ * @param hasChecked whether a test got far enough for the step to check something
+ */
+record RepetitionResult(
+    Run run, Set<String> finished, Map<String, Miss> leftOut, String cause, boolean hasChecked) {
+  /** Why a repeated test does not count as checked. The first one that applies is given. */
+  enum Miss {
+    REFUSED(
+        "Redflag stopped their attempt to reach a host, to start a process or to change a file"),
+    HUNG("they were still running at the end of the grace period, and were stopped"),
+    NOT_TWINNED("they could not run as twins"),
+    UNFINISHED("they did not finish as twins"),
+    NOT_EXPLORED("no schedule of them could run; the report says why"),
+    FAILED_AFTER_REHEARSAL("they failed after a rehearsal"),
+    FAILED("they failed or skipped themselves when they were repeated"),
+    NOT_RUN("their framework did not run them again");
+
+    final String reason;
+
+    Miss(String reason) {
+      this.reason = reason;
+    }
+
+    boolean isOfTwins() {
+      return this == NOT_TWINNED || this == UNFINISHED;
+    }
+
+    /** Returns true if no later step may repeat such a test. */
+    boolean isFinal() {
+      return this == REFUSED || this == HUNG;
+    }
+  }
+
+  /** Reads the files of a repetition, which may still be running. */
+  static RepetitionResult of(Repetition repetition, Tool tool, boolean hasEnded)
+      throws IOException {
+    List<TestLog.Line> lines = repetition.log();
+    SessionFolder.Outcome outcome = repetition.outcome();
+    Run run = outcome.merged(tool);
+    Map<String, Long> planned = repetition.tests();
+    Map<String, Miss> missed = new TreeMap<>();
+    Set<String> passed = new TreeSet<>();
+    for (TestLog.Line line : lines) {
+      Miss miss = missOf(line.kind());
+      if (line.kind() == TestLog.Kind.PASSED) {
+        passed.add(line.subject());
+      } else if (miss != null) {
+        Collection<String> concerned =
+            line.subject().isEmpty() ? planned.keySet() : repetition.origin.testsOf(line.subject());
+        concerned.forEach(test -> add(missed, test, miss));
+      }
+    }
+    passed.retainAll(planned.keySet());
+    // A parameterized test may skip some of its invocations, as it did in the ordinary run.
+    Set<String> failed =
+        lines.stream()
+            .filter(line -> line.kind() == TestLog.Kind.FAILED)
+            .map(TestLog.Line::subject)
+            .collect(Collectors.toSet());
+    missed
+        .entrySet()
+        .removeIf(
+            miss ->
+                miss.getValue() == Miss.FAILED
+                    && passed.contains(miss.getKey())
+                    && !failed.contains(miss.getKey()));
+    List<Remark> remarks = addRemarks(repetition, run, missed);
+    missed.keySet().retainAll(planned.keySet());
+    missed
+        .entrySet()
+        .removeIf(
+            miss ->
+                miss.getValue().isOfTwins()
+                    && hasFinishedVariant(miss.getKey(), lines, twinsOf(run)));
+    if (repetition.step == Step.EXPLORATION && run.exploration() != null && hasEnded) {
+      Set<String> explored =
+          run.exploration().tests().stream()
+              .filter(ExploredTest::isExplored)
+              .map(test -> TestPlan.keyOf(test.test()))
+              .collect(Collectors.toSet());
+      passed.stream()
+          .filter(test -> !explored.contains(test))
+          .forEach(test -> add(missed, test, Miss.NOT_EXPLORED));
+    }
+    boolean wasStopped = missed.containsValue(Miss.HUNG);
+    long now = System.currentTimeMillis();
+    planned.forEach(
+        (test, lastStart) -> {
+          if (hasEnded && !wasStopped && now < lastStart && !passed.contains(test)) {
+            missed.putIfAbsent(test, Miss.NOT_RUN);
+          }
+        });
+    String cause =
+        Stream.concat(
+                lines.stream()
+                    .filter(line -> line.kind() == TestLog.Kind.FAILED)
+                    .map(TestLog.Line::value),
+                remarks.stream().map(Remark::reason))
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse("");
+    Run kept = keptPartOf(run, repetition, missed, hasEnded && outcome.attached() == 0);
+    boolean hasChecked = !passed.isEmpty() || hasChecked(kept);
+    passed.removeAll(missed.keySet());
+    return new RepetitionResult(kept, passed, missed, cause, hasChecked);
+  }
+
+  private static @Nullable Miss missOf(TestLog.Kind kind) {
+    return switch (kind) {
+      case HOST, PROCESS, FILE -> Miss.REFUSED;
+      case STOPPED -> Miss.HUNG;
+      case FAILED, ABORTED -> Miss.FAILED;
+      default -> null;
+    };
+  }
+
+  private static void add(Map<String, Miss> missed, String test, Miss miss) {
+    missed.merge(test, miss, (one, other) -> one.compareTo(other) < 0 ? one : other);
+  }
+
+  /** Adds the tests that twins or rehearsals name, and returns the remarks on those that threw. */
+  private static List<Remark> addRemarks(Repetition repetition, Run run, Map<String, Miss> missed) {
+    Twinning twins = twinsOf(run);
+    Map<Miss, List<Remark>> remarks = new EnumMap<>(Miss.class);
+    if (twins != null && repetition.step.runsTwins()) {
+      remarks.putAll(
+          Map.of(Miss.NOT_TWINNED, twins.notTwinned(), Miss.UNFINISHED, twins.unfinished()));
+    } else if (run.rehearsals() != null) {
+      remarks.put(Miss.FAILED_AFTER_REHEARSAL, run.rehearsals().unfinished());
+    }
+    remarks.forEach(
+        (miss, all) ->
+            all.forEach(
+                remark ->
+                    repetition
+                        .origin
+                        .testsOf(TestPlan.keyOf(remark.name()))
+                        .forEach(test -> add(missed, test, miss))));
+    remarks.remove(Miss.NOT_TWINNED);
+    return remarks.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns true if more invocations of a test have passed than ran once without twins. */
+  private static boolean hasFinishedVariant(
+      String test, List<TestLog.Line> lines, @Nullable Twinning twins) {
+    ToLongFunction<List<Remark>> count =
+        remarks ->
+            remarks.stream().filter(remark -> TestPlan.keyOf(remark.name()).equals(test)).count();
+    long passedAlone =
+        twins == null
+            ? 0
+            : Math.max(
+                0, count.applyAsLong(twins.notTwinned()) - count.applyAsLong(twins.unfinished()));
+    return lines.stream()
+            .filter(line -> line.kind() == TestLog.Kind.PASSED && line.subject().equals(test))
+            .count()
+        > passedAlone;
+  }
+
+  private static @Nullable Twinning twinsOf(Run run) {
+    Sharing sharing = run.coverage().sharing();
+    return sharing == null ? null : sharing.twins();
+  }
+
+  private static boolean hasChecked(Run run) {
+    Twinning twins = twinsOf(run);
+    return (twins != null && twins.twinned() > 0)
+        || (run.rehearsals() != null && !run.rehearsals().methods().isEmpty())
+        || (run.exploration() != null
+            && run.exploration().tests().stream().anyMatch(ExploredTest::isExplored));
+  }
+
+  /** Drops what the ordinary run has already counted or judged. */
+  private static Run keptPartOf(
+      Run run, Repetition repetition, Map<String, Miss> missed, boolean hasNotStarted) {
+    Step step = repetition.step;
+    List<Notice> notices = new ArrayList<>();
+    for (Notice notice : run.notices()) {
+      if (notice.kind() == Notice.Kind.INCOMPLETE) {
+        notices.add(StepLedger.broken(step, notice.text()));
+      } else if (notice.kind() == Notice.Kind.WARNING && step != Step.SHARING) {
+        notices.add(notice);
+      }
+    }
+    if (hasNotStarted) {
+      notices.add(
+          StepLedger.broken(
+              step, "no test JVM started. See " + repetition.origin.suite.log() + "."));
+    }
+    Sharing sharing = run.coverage().sharing();
+    return new Run(
+        run.tool(),
+        run.findings(),
+        Coverage.NONE.withSharing(
+            (sharing == null || step == Step.SHARING)
+                ? null
+                : new Sharing(
+                    0, 0, 0, sharing.classes(), null, step == Step.TWINS ? sharing.twins() : null)),
+        notices,
+        step == Step.EXPLORATION ? withoutFailuresOf(missed, run.exploration()) : null,
+        run.rehearsals(),
+        null);
+  }
+
+  /** A test whose connection was refused can fail for that reason alone. */
+  private static @Nullable Exploration withoutFailuresOf(
+      Map<String, Miss> missed, @Nullable Exploration all) {
+    return all == null
+        ? null
+        : new Exploration(
+            all.schedules(),
+            all.distinct(),
+            all.uncontrolled(),
+            all.seed(),
+            all.failures().stream()
+                .filter(
+                    failure ->
+                        missed.get(TestPlan.keyOf(String.valueOf(failure.test()))) != Miss.REFUSED)
+                .toList(),
+            all.raceSchedules(),
+            all.tests());
+  }
+
+  /** Returns true if the step has run a test's code, even if that test then failed. */
+  boolean hasCovered(String test) {
+    Miss miss = leftOut.get(test);
+    return finished.contains(test)
+        || miss == Miss.UNFINISHED
+        || miss == Miss.FAILED_AFTER_REHEARSAL;
+  }
+}

@@ -1,0 +1,73 @@
+package dev.redflag.deep;
+
+import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Frames;
+import dev.redflag.analysis.finding.Result;
+import dev.redflag.analysis.run.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Makes each finding's effect on the exit status agree with its label in the answer. */
+final class Suspicions {
+  private Suspicions() {}
+
+  /** Returns a run in which nothing fails the build unless it is proved or predicted. */
+  static Run applyTo(Run run) {
+    return run.withFindings(run.findings().stream().map(Suspicions::judge).toList());
+  }
+
+  private static Finding judge(Finding finding) {
+    if (finding.weight() == Result.Weight.NEVER_FAILS) {
+      return finding;
+    } else if (finding.confidence() == Finding.Confidence.POSSIBLE) {
+      return neverFailing(
+          finding, "No run has shown the harm of this " + finding.kind().noun() + ".");
+    }
+    return (finding.confidence() == Finding.Confidence.SUSPECTED
+            && finding.context().doubt() == null)
+        ? finding.suspected("The accesses share no lock, but something else may order them.")
+        : finding;
+  }
+
+  /**
+   * Returns the classes of a finding that were shared only on a guess, with the outermost first.
+   */
+  static List<String> guessedClassesOf(Finding finding, Set<String> guessed) {
+    List<String> names = new ArrayList<>();
+    finding
+        .context()
+        .sharedThrough()
+        .forEach(field -> names.add(field.substring(0, Math.max(0, field.lastIndexOf('.')))));
+    finding
+        .lanes()
+        .forEach(
+            lane -> lane.steps().forEach(step -> names.add(Frames.className(step.location()))));
+    return names.stream().filter(guessed::contains).distinct().toList();
+  }
+
+  /** Returns a finding that is real only if threads may share an instance of a class. */
+  static Finding ofGuess(Finding finding, String className) {
+    return neverFailing(
+        finding,
+        ("Redflag shared one instance of %s between two threads, because it holds a concurrent collection."
+                + " If it is meant to be shared, annotate it with @ThreadSafe or set the option threadSafe=%s, %s.")
+            .formatted(
+                className,
+                className,
+                finding.kind().isRace()
+                    ? "and this becomes a proved race"
+                    : "and twins report this too"));
+  }
+
+  /** A suspected finding with evidence awaits its confirmation, even with fail-on-suspected. */
+  private static Finding neverFailing(Finding finding, String doubt) {
+    Evidence evidence = Evidence.of(finding);
+    Evidence kept =
+        evidence.equals(Evidence.NONE)
+            ? evidence.withOutcome("Nothing declares that threads share this object.", null)
+            : evidence;
+    return finding.withContext(finding.context().withEvidence(kept)).suspected(doubt);
+  }
+}

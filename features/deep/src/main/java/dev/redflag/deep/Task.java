@@ -1,0 +1,104 @@
+package dev.redflag.deep;
+
+import dev.redflag.deep.agent.MethodMarks;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Some tests of one class that one step repeats together, with what they cover and cost. */
+final class Task {
+  /** Two threads that meet at each write take longer than one. */
+  private static final int COST_OF_TWINS = 3;
+
+  /** A search means little with fewer schedules, or in less time. */
+  private static final int MIN_SCHEDULES = 20;
+
+  private static final long MIN_SEARCH_MILLIS = 3_000;
+  private static final long MAX_SEARCH_MILLIS = 60_000;
+
+  /** The value of a method that another thread enters while both threads share a class. */
+  private static final int SHARING = 10;
+
+  private static final int HOLDER = 10;
+
+  final Step step;
+  final TestClass type;
+
+  /** The tests that have not had their turn. */
+  final Set<String> waiting;
+
+  /** The writing methods or the marks that the tests reach. */
+  final Set<?> covers;
+
+  /** An estimate of the time, without the start of a JVM. */
+  final long millis;
+
+  /** Whether a test has finished its turn, so that the task has covered something. */
+  boolean hasRun;
+
+  private Task(Step step, TestClass type, Set<String> tests, Set<?> covers, long millis) {
+    this.step = step;
+    this.type = type;
+    this.waiting = new TreeSet<>(tests);
+    this.covers = covers;
+    this.millis = Math.max(1, millis);
+  }
+
+  /** Returns what a step has to do with a class. */
+  static List<Task> of(Step step, TestClass type, Set<Integer> holderMarks) {
+    Set<String> tests = type.tests.keySet();
+    return switch (step) {
+      case REHEARSALS ->
+          (type.marks.contains(MethodMarks.DATABASE) || !type.writers.isEmpty())
+              ? List.of(new Task(step, type, tests, type.writers, type.millis()))
+              : List.of();
+      case TWINS -> List.of(new Task(step, type, tests, type.marks, millisAsTwins(type)));
+      case SHARING -> {
+        Set<Integer> reached = new HashSet<>(type.marks);
+        reached.retainAll(holderMarks);
+        yield reached.isEmpty()
+            ? List.of()
+            : List.of(new Task(step, type, tests, reached, millisAsTwins(type)));
+      }
+      case EXPLORATION ->
+          type.concurrent.entrySet().stream()
+              .filter(test -> tests.contains(test.getKey()))
+              .map(
+                  test ->
+                      new Task(
+                          step,
+                          type,
+                          Set.of(test.getKey()),
+                          test.getValue(),
+                          type.startMillis() + searchMillis(type, test.getKey())))
+              .toList();
+    };
+  }
+
+  private static long millisAsTwins(TestClass type) {
+    return type.setUpMillis + COST_OF_TWINS * (type.millis() - type.setUpMillis);
+  }
+
+  /** Returns the time that a meaningful search of a test's schedules needs. */
+  static long searchMillis(TestClass type, String test) {
+    return Math.min(
+        MAX_SEARCH_MILLIS,
+        Math.max(MIN_SEARCH_MILLIS, MIN_SCHEDULES * type.tests.getOrDefault(test, 0L)));
+  }
+
+  /** Returns the value of what the tests reach, and no earlier ones have. */
+  long gain(Set<Object> covered, Map<Integer, Integer> ofCandidates, Set<Integer> holderMarks) {
+    long gain = 0;
+    for (Object each : covers) {
+      if (!covered.contains(each)) {
+        gain +=
+            each instanceof Integer mark
+                ? ofCandidates.getOrDefault(mark, holderMarks.contains(mark) ? HOLDER : 1)
+                : 1;
+      }
+    }
+    return (step == Step.EXPLORATION && type.sharing.containsAll(waiting)) ? SHARING * gain : gain;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.redflag.deep.agent;
+
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.mode.FullRun;
+import dev.redflag.agent.options.Options;
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.deep.frameworks.TestOrigins;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.redflag.AgentMain;
+import java.redflag.JvmHook;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the parts that a test JVM needs. It is in the ordinary run, in a repetition, or in a
+ * command that repeats one entry.
+ */
+final class DeepJvm {
+  private final FullRun run;
+  private final TestLog log;
+  private final @Nullable TestPlan plan;
+  private final @Nullable JvmRecorder recorder;
+  private final TestWatch watch;
+
+  DeepJvm(FullRun run) {
+    Options options = run.options();
+    this.run = run;
+    this.log = new TestLog(options.deep());
+    try {
+      this.plan =
+          options.deep() == null
+              ? TestPlan.ofCommand(options.repeat())
+              : TestPlan.readFrom(options.deep());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    this.watch = new TestWatch(log, plan, options.explore().worker());
+    run.context().tests().observe(watch);
+    this.recorder = plan == null ? new JvmRecorder(log, options) : null;
+    if (recorder != null) {
+      run.context().contributions().addAdapters(new TestOrigins(recorder));
+    }
+  }
+
+  /**
+   * Adds the hooks. They follow the detector's, which then sees the classes as in any other run.
+   */
+  void start() {
+    Instrumentation instrumentation = run.instrumentation();
+    JvmHook.watch(new EffectWatch(run, watch, plan), watch.entered);
+    try {
+      OutputPatch.install(instrumentation);
+      FilePatch.install(instrumentation);
+    } catch (ClassNotFoundException | UnmodifiableClassException e) {
+      throw new IllegalStateException("the sockets and files of this JDK cannot be watched", e);
+    }
+    if (recorder != null) {
+      instrumentation.addTransformer(
+          new MethodMarks(run.roles(), log, recorder::onFrameworkLoad), true);
+    } else if (plan != null && !run.options().explore().worker()) {
+      startRepeating(plan);
+    }
+  }
+
+  private void startRepeating(TestPlan known) {
+    TestPlan.Launch launch = known.launch();
+    if (launch == null) {
+      JvmEnd.beforeReport(this::requireTest);
+    } else {
+      AgentMain.install(new RepeatedTests(launch, watch, run.context().tests()));
+    }
+  }
+
+  private void requireTest() {
+    if (!watch.hasStartedTest()) {
+      RunNotices.nothingChecked(TestPlan.NO_TEST_RAN);
+    }
+  }
+}

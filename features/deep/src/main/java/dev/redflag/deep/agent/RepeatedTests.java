@@ -1,0 +1,73 @@
+package dev.redflag.deep.agent;
+
+import dev.redflag.agent.lifecycle.OwnThread;
+import dev.redflag.agent.mode.frameworks.launch.TestLauncher;
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.tests.TestTracker;
+import dev.redflag.runtime.thread.Threads;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The main program of a repetition: it runs the planned classes, and stops a test that hangs. */
+record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests)
+    implements Runnable {
+  private static final long POLL_MILLIS = 200;
+
+  /** The time for the tear-down of a test that was interrupted. */
+  private static final long TEAR_DOWN_MILLIS = 5_000;
+
+  @Override
+  public void run() {
+    Thread main = Thread.currentThread();
+    TestTracker.unobserved(
+        t -> {
+          launch.properties().forEach(System::setProperty);
+          OwnThread.start("Redflag deadline", () -> TestTracker.unobserved(own -> supervise(main)));
+          return null;
+        });
+    try {
+      TestLauncher.of(launch.framework(), launch.engines())
+          .run(launch.containers(), launch.parameters());
+    } catch (InvocationTargetException e) {
+      reportFailure(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      reportFailure(e);
+    }
+    System.exit(0); // Tests may leave threads behind.
+  }
+
+  @SuppressWarnings("CatchAndPrintStackTrace") // This JVM's output is the log of the repetitions.
+  private void reportFailure(Throwable failure) {
+    failure.printStackTrace();
+    TestTracker.unobserved(
+        t -> {
+          launch.containers().forEach(container -> watch.onFailure(container, failure));
+          return null;
+        });
+  }
+
+  private boolean supervise(Thread main) {
+    Optional<ProcessHandle> parent = ProcessHandle.current().parent();
+    while (System.currentTimeMillis() < launch.end()
+        && parent.map(ProcessHandle::isAlive).orElse(true)) {
+      pause(POLL_MILLIS);
+    }
+    watch.stop();
+    tests.abandonRunningTests();
+    main.interrupt();
+    pause(TEAR_DOWN_MILLIS);
+    tests.abandonRunningTests();
+    Threads.current().inRuntime = false; // The agent writes its report before the program halts.
+    Runtime.getRuntime().halt(0);
+    return true;
+  }
+
+  private static void pause(long millis) {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      // A test has interrupted every thread.
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package dev.redflag.deep.agent;
+
+import dev.redflag.agent.context.ClassRoles;
+import java.lang.reflect.Proxy;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the method through which a test or a request has entered main code in order to write. */
+final class WritingMethods {
+  private static final Pattern WRITE =
+      Pattern.compile("(?is)(?:\\s|/\\*.*?\\*/)*+(?:insert|update|delete|merge|replace|upsert)\\b");
+
+  /** What a framework appends to the name of a class that it extends. */
+  private static final Pattern GENERATED = Pattern.compile("\\$\\$.*|_Subclass.*|_ClientProxy");
+
+  private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
+
+  private final ClassValue<ClassRoles.ClassRole> roles;
+
+  WritingMethods(ClassRoles classes) {
+    roles =
+        new ClassValue<>() {
+          @Override
+          protected ClassRoles.ClassRole computeValue(Class<?> type) {
+            return type.getClassLoader() == null
+                ? ClassRoles.ClassRole.FRAMEWORK
+                : classes.of(nameOf(type), type.getProtectionDomain());
+          }
+        };
+  }
+
+  /** Returns that method if a statement of the current thread writes. */
+  Optional<String> callerOf(String sql) {
+    return WRITE.matcher(sql).lookingAt()
+        ? StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+            .walk(this::outermostMainMethod)
+        : Optional.empty();
+  }
+
+  /** A transaction's proxy counts, because a persistence library may write only at the commit. */
+  private Optional<String> outermostMainMethod(Stream<StackWalker.StackFrame> frames) {
+    String entry = null;
+    for (Iterator<StackWalker.StackFrame> each = frames.iterator(); each.hasNext(); ) {
+      StackWalker.StackFrame frame = each.next();
+      Class<?> type = frame.getDeclaringClass();
+      ClassRoles.ClassRole role = roles.get(mainInterfaceOf(type));
+      if (entry != null && (role == ClassRoles.ClassRole.TEST || isFilter(frame))) {
+        break;
+      } else if (role == ClassRoles.ClassRole.MAIN && !frame.getMethodName().startsWith("<")) {
+        entry =
+            nameOf(mainInterfaceOf(type))
+                + '.'
+                + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
+      }
+    }
+    return Optional.ofNullable(entry);
+  }
+
+  /** Every request passes the project's servlet filters before it reaches its handler. */
+  private static boolean isFilter(StackWalker.StackFrame frame) {
+    return frame.getMethodName().startsWith("doFilter");
+  }
+
+  /** Returns the class itself, unless it is a proxy of the JDK. */
+  private static Class<?> mainInterfaceOf(Class<?> type) {
+    return (Proxy.isProxyClass(type) && type.getInterfaces().length > 0)
+        ? type.getInterfaces()[0]
+        : type;
+  }
+
+  private static String nameOf(Class<?> type) {
+    return GENERATED.matcher(type.getName()).replaceFirst("");
+  }
+}
