@@ -97,4 +97,115 @@ class DeepBuildIT {
                 .failed())
         .contains("1. Proved race: com.acme.Prices.FORMAT");
   }
+
+  @Test
+  void withoutThePluginInThePomAnEarlierPhaseGetsAdviceThatWorks() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.sample.write(
+        "pom.xml",
+        project
+            .sample
+            .read("pom.xml")
+            .replaceFirst(
+                "(?s)<plugin>.*</plugin>",
+                "<plugin><artifactId>maven-failsafe-plugin</artifactId><executions><execution><goals><goal>integration-test</goal></goals></execution></executions></plugin>"));
+    project.test("class TicketsIT { @Test void counts() { Tickets.next(); } }");
+    String log = project.run("verify", Maven.PLUGIN + ":deep").failed();
+    String advice =
+        log.split("or run: ", 2)[1].lines().findFirst().orElseThrow().replace(" -> [Help 1]", "");
+    assertThat(project.paste(advice).failed()).contains("1. Proved race: com.acme.Tickets.last");
+  }
+
+  @Test
+  void theCommandRunsABuildOnceAndItsRepeatOnlyTests() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.test("class TicketsTest { @Test void counts() { Tickets.next(); } }");
+    String log =
+        project.paste("redflag deep -- " + String.join(" ", Maven.command("package"))).failed();
+    assertThat(log)
+        .containsOnlyOnce("Building jar")
+        .contains("1. Proved race: com.acme.Tickets.last");
+    assertThat(project.sample.read("redflag-report/repetitions.log")).doesNotContain("BUILD");
+    Execution repeated = project.paste(SmallProject.repeatsIn(log).get(0));
+    assertThat(repeated.endedWith(66)).contains("a data race was found");
+    assertThat(repeated.log()).doesNotContain("Building jar");
+  }
+
+  @Test
+  void anOldSurefireWithAJvmPerClassStartsNoneAfterTheDeadline() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUNIT4);
+    project.configure(
+        "<plugin><artifactId>maven-surefire-plugin</artifactId><version>2.22.2</version><configuration><reuseForks>false</reuseForks></configuration></plugin>",
+        "");
+    for (int i = 0; i < 4; i++) {
+      // The set-up alone takes longer than the total time, however fast the machine is.
+      project.test(
+          "public class Sums%dTest { @BeforeClass public static void start() throws Exception { Calls.log(\"start\"); Thread.sleep(2_000); } @Test public void adds() { Sums.twice(1); } }"
+              .formatted(i));
+    }
+    assertThat(project.run("deep", "total=2s").failed())
+        .contains(
+            "No repetition finished in the time of the option total. Try total=",
+            "did not reach 4 of 4 tests")
+        .doesNotContain("VM crash");
+    assertThat(project.calls()).hasSize(4);
+  }
+
+  @Test
+  void guessesAndUnprovenErrorsAreOnlySuspected() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.main(
+        """
+        public class Notes {
+          final Map<String, List<String>> byTopic = new ConcurrentHashMap<>();
+          boolean isUsed;
+          public void add(String topic) { byTopic.computeIfAbsent(topic, key -> new ArrayList<>()).add(topic); }
+          public void open() { isUsed = !isUsed; }
+        }
+        """);
+    project.main(
+        """
+        public class Visits {
+          static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
+          public static void record(String page) { Integer before = COUNTS.get(page); COUNTS.put(page, before == null ? 1 : before + 1); }
+        }
+        """);
+
+    project.main(
+        """
+        public class Audit {
+          final List<Integer> overdrawn = new ArrayList<>();
+          public synchronized void run() { overdrawn.add(1); }
+          public boolean passed() { return overdrawn.isEmpty(); }
+        }
+        """);
+    project.test(
+        """
+        class ShopTest {
+
+          @Test void adds() { Notes notes = new Notes(); notes.add("tea"); notes.open(); }
+          @Test void counts() { Visits.record("home"); }
+          @Test void audits() { Audit audit = new Audit(); audit.run(); audit.passed(); }
+        }
+        """);
+
+    String log = project.run("deep").passed();
+    assertThat(log)
+        .contains(
+            "Suspected: com.acme.Visits.COUNTS",
+            "No run has shown the harm of this atomicity violation.")
+        .containsOnlyOnce("Suspected: com.acme.Notes")
+        .containsOnlyOnce(
+            "set the option threadSafe=com.acme.Notes, and this becomes a proved race")
+        .doesNotContain("Proved race", "Suspected: com.acme.Audit");
+    for (String repeat : SmallProject.repeatsIn(log)) {
+      if (!repeat.contains(":scan")) {
+        assertThat(project.paste(repeat).log())
+            .containsPattern("WARNING: (DATA RACE|ATOMICITY VIOLATION)");
+      }
+    }
+    assertThat(project.sample.read("target/redflag/deep/index.html"))
+        .containsSubsequence(
+            "<b>Suspected:</b> <a href=\"#", "Repeat: <code", "Not checked", "class=\"headline\"");
+  }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GradlePluginIT {
   private static final String REPORT = "build/reports/redflag/redflag.json";
   private static final String RACES = "com.acme.CounterTest#races";
-  private static final Map<String, String> ENVIRONMENT =
+  static final Map<String, String> ENVIRONMENT =
       Map.of("GRADLE_USER_HOME", Path.of("target/gradle-home").toAbsolutePath().toString());
 
   private final String gradle;
@@ -42,7 +42,7 @@ class GradlePluginIT {
   }
 
   /** Copies a sample, and adds the blocks of the getting-started page. */
-  private static Sample withPlugin(String name) throws IOException {
+  static Sample withPlugin(String name) throws IOException {
     Sample sample = Sample.copy(name);
     String settings = Manual.block("docs/getting-started.md", "groovy", "pluginManagement");
     String repository =
@@ -61,6 +61,10 @@ class GradlePluginIT {
   }
 
   private List<String> command(String... arguments) {
+    return commandOf(gradle, arguments);
+  }
+
+  static List<String> commandOf(String gradle, String... arguments) {
     List<String> command =
         new ArrayList<>(List.of(gradle, "--console=plain", "--warning-mode=fail"));
     command.add("-Dorg.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m");
