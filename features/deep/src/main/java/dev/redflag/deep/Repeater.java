@@ -42,7 +42,8 @@ final class Repeater {
   private final List<Notice> faults = new ArrayList<>();
   private @Nullable Repetition current;
   private boolean isStopped;
-  private boolean hasEnded;
+  private boolean hasBegun;
+ private boolean hasEnded;
 
   /** The time that is left, which passes only while a step runs. */
   private long millisLeft;
@@ -94,6 +95,7 @@ final class Repeater {
     long start = now();
     synchronized (this) {
       deadline = start + millisLeft;
+ hasBegun = true;
     }
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     try {
@@ -270,6 +272,9 @@ final class Repeater {
 
   /** Returns the sentences that say how far each step got. */
   synchronized List<String> coverage(Run all) {
+ if (!hasBegun) {
+ return List.of();
+ }
     return Stream.concat(
             Stream.ofNullable(
                 RowCoverage.of(
@@ -280,8 +285,7 @@ final class Repeater {
 
   /** Returns the sentences that name the tests that a step has not finished. */
   synchronized List<String> omissions(Function<Set<String>, String> names) {
-    return ledgers.values().stream()
-        .flatMap(ledger -> ledger.omissions(names, hasEnded).stream())
+    return ledgers.values().stream().filter(ledger -> hasBegun).flatMap(ledger -> ledger.omissions(names, hasEnded).stream())
         .toList();
   }
 }
