@@ -44,15 +44,19 @@
 
     <module>features/predict-runtime</module>
     <module>features/predict</module>
+    <module>features/launch</module>
     <module>features/explore-runtime</module>
     <module>features/explore</module>
     <module>features/repeat</module>
+    <module>features/pairs-file</module>
     <module>features/production-runtime</module>
     <module>features/production</module>
     <module>features/deep</module>
     <module>features/scan</module>
     <module>features/pairs</module>
     <module>features/fleet</module>
+    <module>features/record-runtime</module>
+    <module>features/record</module>
     <module>features/trace</module>
     <module>features/build</module>
 
@@ -114,7 +118,7 @@
     <!-- The runtime's tests of threads must come last, because what they leave slows down each collection. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- Every test JVM sees the runtime where the agent puts it: on the boot loader. -->
-    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/production-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/explore-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/predict-runtime/target/classes</boot.classpath>
+    <boot.classpath>${maven.multiModuleProjectDirectory}/core/runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/core/detectors/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/production-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/explore-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/predict-runtime/target/classes${path.separator}${maven.multiModuleProjectDirectory}/features/record-runtime/target/classes</boot.classpath>
     <boot.opens>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm.annotation=ALL-UNNAMED --add-exports java.base/jdk.internal.access=ALL-UNNAMED --add-exports java.base/jdk.internal.reflect=ALL-UNNAMED</boot.opens>
   </properties>
 

@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-record</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-detectors</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -194,6 +199,7 @@
                   <zipfileset src="${dev.redflag:redflag-production-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-explore-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-predict-runtime:jar}" excludes="META-INF/**"/>
+                  <zipfileset src="${dev.redflag:redflag-record-runtime:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${dev.redflag:redflag-agent-core:jar}" includes="dev/redflag/agent/boot/**"/>
                   <zipfileset dir="${project.build.directory}/hidden" prefix="redflag-agent"/>
                 </jar>

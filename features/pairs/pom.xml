@@ -21,6 +21,11 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-pairs-file</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-instrument</artifactId>
       <version>${project.version}</version>
     </dependency>

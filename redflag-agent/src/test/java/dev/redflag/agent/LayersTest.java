@@ -144,6 +144,8 @@ class LayersTest {
               "dev.redflag.explore..",
               "dev.redflag.predict..",
               "dev.redflag.production..",
+              "dev.redflag.launch..",
+              "dev.redflag.record..",
               "dev.redflag.repeat..",
               "dev.redflag.rows..",
               "dev.redflag.twins..")

@@ -111,6 +111,7 @@ class LayersTest {
           .layer("detectors")
           .definedBy(
               "dev.redflag.detectors..",
+              "dev.redflag.record.runtime",
               "dev.redflag.predict.runtime.[deadlock|detector|race]",
               "dev.redflag.production.runtime.[caper|datacollider|litehb|racechaser]")
           .whereLayer("clock")

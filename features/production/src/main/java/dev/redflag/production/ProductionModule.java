@@ -1,5 +1,8 @@
 package dev.redflag.production;
 
+import dev.redflag.runtime.config.Aims;
+import java.io.IOException;
+import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.FeatureModule;
@@ -49,6 +52,15 @@ public final class ProductionModule implements FeatureModule {
       return new PairSelection(options.pair(), options.detector(), RunNotices::nothingChecked);
     }
     return options.caper() == null ? null : CandidateLines.read(options.caper().pairs());
+  }
+
+  @Override
+  public @Nullable Aims aims(Options options) throws OptionException {
+    try {
+      return options.aim().isEmpty() ? null : AimFiles.read(options.aim());
+    } catch (IOException e) {
+      throw new OptionException(e.getMessage());
+    }
   }
 
   @Override

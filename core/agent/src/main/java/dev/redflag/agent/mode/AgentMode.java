@@ -1,7 +1,7 @@
 package dev.redflag.agent.mode;
 
 import dev.redflag.agent.options.OptionException;
-import dev.redflag.agent.output.Recording;
+import dev.redflag.agent.output.TraceOutput;
 import dev.redflag.analysis.suppress.Suppressions;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -27,7 +27,7 @@ public interface AgentMode {
    * @param recording the trace that is being recorded
    * @param starter the second step
    */
-  record Installed(Suppressions suppressions, @Nullable Recording recording, Starter starter) {}
+  record Installed(Suppressions suppressions, @Nullable TraceOutput recording, Starter starter) {}
 
   /** Starts to instrument, once races can be reported. */
   interface Starter {

@@ -1,5 +1,8 @@
 package dev.redflag.agent.mode;
 
+import dev.redflag.runtime.config.Aims;
+import dev.redflag.agent.output.TraceOutput;
+import dev.redflag.runtime.detector.Detector;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
@@ -40,6 +43,16 @@ public interface FeatureModule {
 
   /** Returns the analyses that a fully instrumented run is to add to its detector, if any. */
   default @Nullable Analyses analyses(Options options) throws IOException {
+    return null;
+  }
+
+  /** Returns the sites whose accesses keep their stack traces from the start, or null for none. */
+  default @Nullable Aims aims(Options options) throws OptionException {
+    return null;
+  }
+
+  /** Starts to record the events that a detector gets, or returns null if nothing is to be recorded. */
+  default @Nullable TraceOutput startTrace(Options options, Detector detector) throws OptionException {
     return null;
   }
 

@@ -35,7 +35,7 @@ public final class EndReport implements Runnable {
   private final Coverage coverage;
   private final Instrumentation instrumentation;
   private final SessionFile session;
-  private final Recording recording;
+  private final TraceOutput recording;
   private final SessionJournal journal;
   private final JvmFindings findings;
   private final ExplorationLog explorations;
@@ -57,7 +57,7 @@ public final class EndReport implements Runnable {
       Coverage coverage,
       Instrumentation instrumentation,
       SessionFile session,
-      Recording recording,
+      TraceOutput recording,
       SessionJournal journal) {
     this.options = options;
     this.suppressions = suppressions;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /**
  * The recording of this JVM's run: the recorder, which is the detector of the run, and its file.
  */
-public final class Recording {
+public final class Recording implements TraceOutput {
   private final RunFile file;
   private final Recorder recorder;
 
@@ -34,22 +34,25 @@ public final class Recording {
   /**
    * Declares that the trace has the calls that take locks, and perhaps all that prediction needs.
    */
+  @Override
   public void declareDetail(boolean forPrediction) {
     recorder.declareDetail(forPrediction);
   }
 
   /** The detector to install. */
+  @Override
   public Detector detector() {
     return recorder;
   }
 
-  /** What is to be called from time to time, so that little is lost where the JVM is killed. */
-  public Sweepable flusher() {
-    return recorder.flusher();
+  @Override
+  public void startFlushing() {
+    new Flushing(recorder.flusher()).start();
   }
 
   /** Ends the trace: the file is whole then. */
-  void end(boolean verbose) {
+  @Override
+  public void end(boolean verbose) {
     Throwable failure = recorder.finish();
     if (failure != null) {
       StandardError.say(

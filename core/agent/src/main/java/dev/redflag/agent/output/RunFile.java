@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * where another one that runs now writes the file, or one of the same launch wrote it, the process
  * id is put before the file's extension.
  */
-final class RunFile implements BlockSink {
+public final class RunFile implements BlockSink {
   private final Path path;
   private final FileOutputStream out;
 
@@ -33,7 +33,7 @@ final class RunFile implements BlockSink {
    * @param content what the file is to hold, see {@link ContainerFormat}; one that holds something
    *     else is left alone
    */
-  static RunFile open(String name, Path launch, String claim, int content) throws IOException {
+  public static RunFile open(String name, Path launch, String claim, int content) throws IOException {
     String pid = Long.toString(ProcessHandle.current().pid());
     Path path = Path.of(name.replace("%p", pid)).toAbsolutePath();
     Files.createDirectories(path.getParent());
@@ -84,7 +84,7 @@ final class RunFile implements BlockSink {
     return dot <= 0 ? file + "." + pid : file.substring(0, dot) + "." + pid + file.substring(dot);
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 

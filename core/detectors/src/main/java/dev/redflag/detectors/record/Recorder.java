@@ -1,5 +1,6 @@
 package dev.redflag.detectors.record;
 
+import dev.redflag.runtime.detector.DetectorWrapper;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Counters;
@@ -27,7 +28,7 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  * The recorder's lock is never taken from a holder by force, since a write to the file can take
  * long.
  */
-public final class Recorder extends Detector {
+public final class Recorder extends Detector implements DetectorWrapper {
   private static final long LOCK = Memory.offset(Recorder.class, "lock");
 
   /** Releases ahead that are kept: more than constructors that run at a time in one stack. */
@@ -80,6 +81,7 @@ public final class Recorder extends Detector {
   }
 
   /** The detector that is told of the events. */
+  @Override
   public Detector detector() {
     return detector;
   }

@@ -13,7 +13,8 @@ public final class OwnPackages {
           "dev.redflag.detectors.",
           "dev.redflag.explore.runtime.",
           "dev.redflag.predict.runtime.",
-          "dev.redflag.production.runtime.");
+          "dev.redflag.production.runtime.",
+          "dev.redflag.record.runtime.");
 
   /** The agent and its features. */
   private static final Prefixes AGENT =
@@ -21,8 +22,10 @@ public final class OwnPackages {
           "dev.redflag.agent.",
           "dev.redflag.deep.",
           "dev.redflag.explore.",
+          "dev.redflag.launch.",
           "dev.redflag.predict.",
           "dev.redflag.production.",
+          "dev.redflag.record.",
           "dev.redflag.repeat.",
           "dev.redflag.rows.",
           "dev.redflag.twins.");
@@ -33,6 +36,7 @@ public final class OwnPackages {
           "dev.redflag.cli.",
           "dev.redflag.happensbefore.",
           "dev.redflag.instrument.",
+          "dev.redflag.pairs.file.",
           "dev.redflag.report.",
           "dev.redflag.shaded.",
           "dev.redflag.text.",

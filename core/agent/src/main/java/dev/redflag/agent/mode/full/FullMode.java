@@ -12,7 +12,7 @@ import dev.redflag.agent.options.AimFiles;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
-import dev.redflag.agent.output.Recording;
+import dev.redflag.agent.output.TraceOutput;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
@@ -49,7 +49,7 @@ public record FullMode(Options options) implements AgentMode {
     Analyses analyses = analyses();
     Detector forAnalyses = analyses == null ? null : analyses.detector();
     Detector chosen = forAnalyses != null ? forAnalyses : createDetector(checked);
-    Recording recording = startRecording(chosen);
+    TraceOutput recording = startRecording(chosen);
     if (recording != null && forAnalyses != null) {
       recording.declareDetail(options.schedule().predict());
     }
@@ -131,7 +131,7 @@ public record FullMode(Options options) implements AgentMode {
   private static Runnable start(
       Weaving weaving,
       Detector chosen,
-      @Nullable Recording recording,
+      @Nullable TraceOutput recording,
       RunContext context,
       Instrumentation instrumentation) {
     Sweeping sweeping = new Sweeping();
@@ -141,7 +141,7 @@ public record FullMode(Options options) implements AgentMode {
         instrumentation,
         chosen instanceof MultiRaceDetector multiRace ? AllocationSiteFeature.of(multiRace) : null);
     if (recording != null) {
-      new Flushing(recording.flusher()).start();
+      recording.startFlushing();
     }
     sweeping.begin();
     CheckedAccesses checked = weaving.checked();
@@ -158,22 +158,22 @@ public record FullMode(Options options) implements AgentMode {
   }
 
   private @Nullable Aims aims() throws OptionException {
-    try {
-      return AimFiles.read(options.aim());
-    } catch (IOException e) {
-      throw new OptionException(e.getMessage());
+    for (FeatureModule feature : FeatureModules.all()) {
+      Aims aims = feature.aims(options);
+      if (aims != null) {
+        return aims;
+      }
     }
+    return null;
   }
 
-  private @Nullable Recording startRecording(Detector detector) throws OptionException {
-    if (options.record() == null) {
-      return null;
+  private @Nullable TraceOutput startRecording(Detector detector) throws OptionException {
+    for (FeatureModule feature : FeatureModules.all()) {
+      TraceOutput trace = feature.startTrace(options, detector);
+      if (trace != null) {
+        return trace;
+      }
     }
-    try {
-      return Recording.begin(detector, options.record(), options.launch());
-    } catch (IOException e) {
-      throw new OptionException(
-          "cannot write the trace '" + options.record() + "' (" + e.getMessage() + ")");
-    }
+    return null;
   }
 }

@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.redflag</groupId>
+    <artifactId>redflag</artifactId>
+    <version>0.9.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>redflag-pairs-file</artifactId>
+  <description>The file of candidate pairs, which the analysis writes and the production detectors read.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-results</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>
