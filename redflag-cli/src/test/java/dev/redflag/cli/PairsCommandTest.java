@@ -2,7 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.pairs.file.PairsFile;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;

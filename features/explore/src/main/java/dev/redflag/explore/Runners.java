@@ -1,6 +1,6 @@
 package dev.redflag.explore;
 
-import dev.redflag.agent.mode.frameworks.launch.TestLauncher;
+import dev.redflag.launch.TestLauncher;
 import dev.redflag.explore.program.ProgramExplorer;
 import dev.redflag.explore.runtime.hook.Takeover;
 import dev.redflag.explore.tests.ControlledTests;

@@ -1,6 +1,6 @@
 package dev.redflag.fleet;
 
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.Pairs;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.stream.Stream;

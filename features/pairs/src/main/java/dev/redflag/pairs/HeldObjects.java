@@ -1,9 +1,9 @@
 package dev.redflag.pairs;
 
-import dev.redflag.analysis.pairs.ObjectSet;
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.ObjectSet;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.instrument.jdk.WatchableCalls;

@@ -1,8 +1,8 @@
 package dev.redflag.pairs;
 
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.code.ClassCode;
 import dev.redflag.pairs.code.ClassTable;
 import dev.redflag.pairs.code.CodeSource;

@@ -1,7 +1,7 @@
 package dev.redflag.pairs;
 
-import dev.redflag.analysis.pairs.ObjectSet;
-import dev.redflag.analysis.pairs.PairSite;
+import dev.redflag.pairs.file.ObjectSet;
+import dev.redflag.pairs.file.PairSite;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.heap.AllocationSites;
 import java.util.BitSet;

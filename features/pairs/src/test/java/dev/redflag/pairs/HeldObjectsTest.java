@@ -2,7 +2,7 @@ package dev.redflag.pairs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.pairs.PairGroup;
+import dev.redflag.pairs.file.PairGroup;
 import dev.redflag.pairs.code.CodeSource;
 import java.io.IOException;
 import java.nio.file.Path;

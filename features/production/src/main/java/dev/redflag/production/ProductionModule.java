@@ -2,7 +2,7 @@ package dev.redflag.production;
 
 import dev.redflag.runtime.config.Aims;
 import java.io.IOException;
-import dev.redflag.agent.options.AimFiles;
+import dev.redflag.production.aim.AimFiles;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.FeatureModule;

@@ -2,8 +2,8 @@ package dev.redflag.agent.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.pairs.Pairs;
-import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.pairs.file.Pairs;
+import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;

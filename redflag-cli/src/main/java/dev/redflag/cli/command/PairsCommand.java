@@ -1,6 +1,6 @@
 package dev.redflag.cli.command;
 
-import dev.redflag.analysis.pairs.PairsFile;
+import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;

@@ -1,14 +1,14 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.agent.options.AimFiles;
+import dev.redflag.production.aim.AimFiles;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
-import dev.redflag.analysis.pairs.PairsFileException;
-import dev.redflag.analysis.pairs.PairsIndex;
-import dev.redflag.analysis.pairs.SeenSites;
+import dev.redflag.pairs.file.PairsFileException;
+import dev.redflag.pairs.file.PairsIndex;
+import dev.redflag.pairs.file.SeenSites;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.status.CommandException;

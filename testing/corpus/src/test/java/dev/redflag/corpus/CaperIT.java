@@ -2,10 +2,10 @@ package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.pairs.Pairs;
-import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.analysis.pairs.PairsIndex;
-import dev.redflag.analysis.pairs.SeenSites;
+import dev.redflag.pairs.file.Pairs;
+import dev.redflag.pairs.file.PairsFile;
+import dev.redflag.pairs.file.PairsIndex;
+import dev.redflag.pairs.file.SeenSites;
 import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.testkit.jvm.Batch;

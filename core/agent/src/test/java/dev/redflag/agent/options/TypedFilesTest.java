@@ -3,13 +3,7 @@ package dev.redflag.agent.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
-import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.analysis.pairs.SeenSites;
 import dev.redflag.happensbefore.RuleSet;
-import dev.redflag.runtime.site.SiteName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Options, rules and pairs as people type and save them. */
+/** Options and rules as people type and save them. */
 class TypedFilesTest {
   private static final String OPTIONS =
       "detector=djit\nincludes=a.*:b.C\njson=out.json\nhaltOnRace=true\n";
@@ -56,17 +50,6 @@ class TypedFilesTest {
     assertThat(options(untidy("# geprüft\n" + OPTIONS), charset))
         .isEqualTo(options(OPTIONS, "UTF-8"));
     assertThat(rules(untidy("# geprüft\n" + RULES), charset)).isEqualTo(rules(RULES, "UTF-8"));
-
-    PairSite site = new PairSite(SiteName.parse("a.B.m(B.java:3)#write@4"), false);
-    Pairs pairs = new Pairs("a.B", List.of(new PairGroup("a.B.n", List.of(site))));
-    Path clean = directory.resolve("clean");
-    PairsFile.write(pairs, clean);
-    Path file = save(untidy(Files.readString(clean)), charset);
-    assertThat(PairsFile.isOne(file)).isTrue();
-    assertThat(PairsFile.read(file)).isEqualTo(pairs);
-    Path seen = SeenSites.fileOf(clean);
-    SeenSites added = SeenSites.add(seen, List.of(site.name().toString()));
-    assertThat(SeenSites.read(save(untidy(Files.readString(seen)), charset))).isEqualTo(added);
   }
 
   @ParameterizedTest

@@ -22,7 +22,7 @@ package dev.redflag.runtime.format;
  * <ol>
  *   <li>A file of a new purpose gets a content here, and its own kinds of blocks count from 1. Its
  *       operations stand in a class of their own, with their arguments, as those of a trace in
- *       {@code dev.redflag.detectors.record.TraceFormat}.
+ *       {@code TraceFormat}.
  *   <li>Write through a {@link BlockWriter} made with that content and kind; {@link
  *       BlockWriter#kind} changes to another kind of block. Call {@link BlockWriter#flush} where
  *       what was written so far shall outlive a kill, {@link BlockWriter#finish} at the end.

@@ -2,7 +2,7 @@ package dev.redflag.deep.agent;
 
 import com.google.gson.Gson;
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.mode.frameworks.launch.JvmArguments;
+import dev.redflag.launch.JvmArguments;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Printable;

@@ -1,7 +1,7 @@
 package dev.redflag.deep.agent;
 
 import dev.redflag.agent.lifecycle.OwnThread;
-import dev.redflag.agent.mode.frameworks.launch.TestLauncher;
+import dev.redflag.launch.TestLauncher;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestTracker;
 import dev.redflag.runtime.thread.Threads;

@@ -3,7 +3,7 @@ package dev.redflag.explore.frameworks;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
-import dev.redflag.agent.mode.frameworks.launch.PlatformLauncher;
+import dev.redflag.launch.PlatformLauncher;
 import dev.redflag.explore.tests.ControlledTests;
 import dev.redflag.explore.tests.InPlaceTests;
 import dev.redflag.instrument.tests.InterceptionPoint;

@@ -1,6 +1,6 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.mode.frameworks.launch.JvmArguments;
+import dev.redflag.launch.JvmArguments;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;

@@ -1,6 +1,6 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.mode.frameworks.launch.TestLauncher;
+import dev.redflag.launch.TestLauncher;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;

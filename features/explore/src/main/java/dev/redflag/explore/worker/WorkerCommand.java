@@ -1,6 +1,6 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.mode.frameworks.launch.JvmArguments;
+import dev.redflag.launch.JvmArguments;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;

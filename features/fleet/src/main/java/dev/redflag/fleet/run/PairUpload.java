@@ -1,6 +1,6 @@
 package dev.redflag.fleet.run;
 
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.ClassDigests;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.Fleet;

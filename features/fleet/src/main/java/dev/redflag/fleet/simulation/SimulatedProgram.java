@@ -1,8 +1,8 @@
 package dev.redflag.fleet.simulation;
 
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.runtime.site.SiteName;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package dev.redflag.fleet.store;
 
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
-import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
+import dev.redflag.pairs.file.PairsFile;
+import dev.redflag.pairs.file.PairsFileException;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.Version;

@@ -1,8 +1,8 @@
 package dev.redflag.fleet.store;
 
 import dev.redflag.analysis.file.WholeFile;
-import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.pairs.file.PairsFile;
+import dev.redflag.pairs.file.PairsFileException;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;

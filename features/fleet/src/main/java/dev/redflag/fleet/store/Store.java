@@ -1,6 +1,6 @@
 package dev.redflag.fleet.store;
 
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.FleetStatus;
 import dev.redflag.fleet.RunReport;

@@ -1,6 +1,6 @@
 package dev.redflag.fleet.store;
 
-import dev.redflag.analysis.pairs.PairSite;
+import dev.redflag.pairs.file.PairSite;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashMap;

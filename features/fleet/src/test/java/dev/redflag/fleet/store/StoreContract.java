@@ -2,9 +2,9 @@ package dev.redflag.fleet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.FleetStatus;
 import dev.redflag.fleet.RunReport;

@@ -2,7 +2,7 @@ package dev.redflag.pairs.heap;
 
 import static dev.redflag.pairs.heap.ContainerTypes.OBJECT;
 
-import dev.redflag.analysis.pairs.ObjectSet;
+import dev.redflag.pairs.file.ObjectSet;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.pairs.code.ArrayCalls;

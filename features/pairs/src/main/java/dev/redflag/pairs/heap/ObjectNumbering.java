@@ -1,6 +1,6 @@
 package dev.redflag.pairs.heap;
 
-import dev.redflag.analysis.pairs.ObjectSet;
+import dev.redflag.pairs.file.ObjectSet;
 import dev.redflag.pairs.heap.HeapObject.Kind;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -4,7 +4,7 @@ import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
-import dev.redflag.agent.options.AimFiles;
+import dev.redflag.production.aim.AimFiles;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;

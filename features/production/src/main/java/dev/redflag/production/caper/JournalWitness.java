@@ -1,6 +1,6 @@
 package dev.redflag.production.caper;
 
-import dev.redflag.analysis.pairs.SeenJournal;
+import dev.redflag.pairs.file.SeenJournal;
 import dev.redflag.production.runtime.escape.SiteWitness;
 import org.jspecify.annotations.NullMarked;
 

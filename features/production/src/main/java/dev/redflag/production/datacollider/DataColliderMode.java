@@ -4,7 +4,7 @@ import dev.redflag.agent.lifecycle.CompilerDirectives;
 import dev.redflag.agent.lifecycle.UnusedPatterns;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.RunContext;
-import dev.redflag.agent.options.AimFiles;
+import dev.redflag.production.aim.AimFiles;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.Suspects;

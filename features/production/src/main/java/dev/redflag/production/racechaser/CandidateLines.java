@@ -1,11 +1,11 @@
 package dev.redflag.production.racechaser;
 
 import dev.redflag.agent.options.OptionException;
-import dev.redflag.analysis.pairs.PairGroup;
-import dev.redflag.analysis.pairs.PairSite;
-import dev.redflag.analysis.pairs.Pairs;
-import dev.redflag.analysis.pairs.PairsFile;
-import dev.redflag.analysis.pairs.PairsFileException;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
+import dev.redflag.pairs.file.PairsFile;
+import dev.redflag.pairs.file.PairsFileException;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;

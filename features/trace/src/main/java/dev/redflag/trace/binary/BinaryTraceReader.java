@@ -1,6 +1,6 @@
 package dev.redflag.trace.binary;
 
-import dev.redflag.detectors.record.TraceFormat;
+import dev.redflag.record.runtime.TraceFormat;
 import dev.redflag.runtime.detector.Unobserved;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.redflag.detectors.record.TraceFormat;
+import dev.redflag.record.runtime.TraceFormat;
 import dev.redflag.runtime.format.ContainerFormat;
 import dev.redflag.trace.RecordedTraces;
 import dev.redflag.trace.event.Event;

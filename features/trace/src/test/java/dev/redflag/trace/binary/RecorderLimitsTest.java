@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.redflag.detectors.fasttrack.FastTrackDetector;
-import dev.redflag.detectors.record.Recorder;
+import dev.redflag.record.runtime.Recorder;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.DetachedShadow;

@@ -8,7 +8,7 @@ import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.FeatureModule;
 import dev.redflag.agent.mode.FeatureModules;
 import dev.redflag.agent.mode.RunContext;
-import dev.redflag.agent.options.AimFiles;
+
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;

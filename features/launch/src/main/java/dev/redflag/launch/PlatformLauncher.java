@@ -1,0 +1,88 @@
+package dev.redflag.launch;
+
+import dev.redflag.agent.tests.Reflective;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Runs classes on the JUnit Platform, one test at a time. */
+public final class PlatformLauncher implements TestLauncher {
+  public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+
+  private static final String PLATFORM = "org.junit.platform.";
+
+  private final List<String> engineIds;
+  private final boolean hasListeners;
+  private @Nullable Object listener;
+
+  PlatformLauncher(List<String> engineIds, boolean hasListeners) {
+    this.engineIds = engineIds;
+    this.hasListeners = hasListeners;
+  }
+
+  @Override
+  public @Nullable Throwable firstFailure() {
+    return Junit4Launcher.firstOf(
+        listener == null ? null : Reflective.call(listener, "getSummary"));
+  }
+
+  @Override
+  public void run(List<String> classes, Map<String, String> parameters)
+      throws ReflectiveOperationException {
+    List<Object> selectors = new ArrayList<>();
+    for (String name : classes) {
+      selectors.add(
+          Reflective.load(PLATFORM + "engine.discovery.DiscoverySelectors")
+              .getMethod(name.startsWith("[") ? "selectUniqueId" : "selectClass", String.class)
+              .invoke(null, name));
+    }
+    Object engines =
+        Reflective.load(PLATFORM + "launcher.EngineFilter")
+            .getMethod("includeEngines", List.class)
+            .invoke(null, engineIds);
+    Object builder =
+        Reflective.load(PLATFORM + "launcher.core.LauncherDiscoveryRequestBuilder")
+            .getMethod("request")
+            .invoke(null);
+    Reflective.call(builder, "selectors", selectors);
+    Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", engines));
+    Reflective.call(builder, "configurationParameters", parameters);
+    Reflective.call(builder, "configurationParameter", PARALLEL, "false");
+    Object summary = Reflective.create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
+    listener = summary;
+    Object launcher =
+        hasListeners
+            ? Reflective.load(PLATFORM + "launcher.core.LauncherFactory")
+                .getMethod("create")
+                .invoke(null)
+            : launcherWithoutListeners();
+    Class<?> request = Reflective.load(PLATFORM + "launcher.LauncherDiscoveryRequest");
+    Object listeners = arrayOf(PLATFORM + "launcher.TestExecutionListener", summary);
+    Reflective.load(PLATFORM + "launcher.Launcher")
+        .getMethod("execute", request, listeners.getClass())
+        .invoke(launcher, Reflective.get(builder, "build"), listeners);
+  }
+
+  /** Session listeners stay, because they set up what tests need. */
+  private static Object launcherWithoutListeners() throws ReflectiveOperationException {
+    Class<?> config = Reflective.load(PLATFORM + "launcher.core.LauncherConfig");
+    Object builder = config.getMethod("builder").invoke(null);
+    for (String kind : List.of("TestExecution", "LauncherDiscovery")) {
+      String option = "enable" + kind + "ListenerAutoRegistration";
+      if (Reflective.declared(builder.getClass(), option, 1) != null) {
+        Reflective.call(builder, option, false);
+      }
+    }
+    return Reflective.load(PLATFORM + "launcher.core.LauncherFactory")
+        .getMethod("create", config)
+        .invoke(null, Reflective.get(builder, "build"));
+  }
+
+  private static Object arrayOf(String type, Object element) throws ClassNotFoundException {
+    Object array = Array.newInstance(Reflective.load(type), 1);
+    Array.set(array, 0, element);
+    return array;
+  }
+}
