@@ -43,7 +43,7 @@ final class Repeater {
   private @Nullable Repetition current;
   private boolean isStopped;
   private boolean hasBegun;
- private boolean hasEnded;
+  private boolean hasEnded;
 
   /** The time that is left, which passes only while a step runs. */
   private long millisLeft;
@@ -95,7 +95,7 @@ final class Repeater {
     long start = now();
     synchronized (this) {
       deadline = start + millisLeft;
- hasBegun = true;
+      hasBegun = true;
     }
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     try {
@@ -272,9 +272,9 @@ final class Repeater {
 
   /** Returns the sentences that say how far each step got. */
   synchronized List<String> coverage(Run all) {
- if (!hasBegun) {
- return List.of();
- }
+    if (!hasBegun) {
+      return List.of();
+    }
     return Stream.concat(
             Stream.ofNullable(
                 RowCoverage.of(
@@ -285,7 +285,9 @@ final class Repeater {
 
   /** Returns the sentences that name the tests that a step has not finished. */
   synchronized List<String> omissions(Function<Set<String>, String> names) {
-    return ledgers.values().stream().filter(ledger -> hasBegun).flatMap(ledger -> ledger.omissions(names, hasEnded).stream())
+    return ledgers.values().stream()
+        .filter(ledger -> hasBegun)
+        .flatMap(ledger -> ledger.omissions(names, hasEnded).stream())
         .toList();
   }
 }

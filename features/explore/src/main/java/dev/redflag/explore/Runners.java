@@ -1,6 +1,5 @@
 package dev.redflag.explore;
 
-import dev.redflag.launch.TestLauncher;
 import dev.redflag.explore.program.ProgramExplorer;
 import dev.redflag.explore.runtime.hook.Takeover;
 import dev.redflag.explore.tests.ControlledTests;
@@ -9,6 +8,7 @@ import dev.redflag.explore.tests.ReplayedTests;
 import dev.redflag.explore.tests.WorkerTests;
 import dev.redflag.explore.worker.ControlledJvm;
 import dev.redflag.explore.worker.WorkerChannel;
+import dev.redflag.launch.TestLauncher;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package dev.redflag.pairs;
 
-import dev.redflag.pairs.file.ObjectSet;
-import dev.redflag.pairs.file.PairGroup;
-import dev.redflag.pairs.file.PairSite;
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.instrument.jdk.WatchableCalls;
 import dev.redflag.pairs.code.CodeSource;
+import dev.redflag.pairs.file.ObjectSet;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
 import java.util.ArrayList;

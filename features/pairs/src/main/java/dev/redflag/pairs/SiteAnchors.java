@@ -1,12 +1,12 @@
 package dev.redflag.pairs;
 
-import dev.redflag.pairs.file.PairGroup;
-import dev.redflag.pairs.file.PairSite;
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.code.ClassCode;
 import dev.redflag.pairs.code.ClassTable;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.MethodCode;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.runtime.site.SiteName;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.redflag.pairs;
 
+import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.file.ObjectSet;
 import dev.redflag.pairs.file.PairSite;
-import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.heap.AllocationSites;
 import java.util.BitSet;
 import java.util.LinkedHashMap;

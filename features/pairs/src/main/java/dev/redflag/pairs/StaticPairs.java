@@ -1,13 +1,13 @@
 package dev.redflag.pairs;
 
-import dev.redflag.pairs.file.PairGroup;
-import dev.redflag.pairs.file.PairSite;
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.code.ClassCode;
 import dev.redflag.pairs.code.ClassTable;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.FieldCode;
 import dev.redflag.pairs.code.MethodCode;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.flow.EscapedTypes;
 import dev.redflag.pairs.flow.TypeFlow;
 import dev.redflag.pairs.heap.AllocationSites;

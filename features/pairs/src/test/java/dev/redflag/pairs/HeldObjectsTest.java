@@ -2,8 +2,8 @@ package dev.redflag.pairs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.pairs.file.PairGroup;
 import dev.redflag.pairs.code.CodeSource;
+import dev.redflag.pairs.file.PairGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,5 @@
 package dev.redflag.production;
 
-import dev.redflag.runtime.config.Aims;
-import java.io.IOException;
-import dev.redflag.production.aim.AimFiles;
 import dev.redflag.agent.mode.AgentMode;
 import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.FeatureModule;
@@ -11,6 +8,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.EndReport;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.production.aim.AimFiles;
 import dev.redflag.production.attach.AttachRequests;
 import dev.redflag.production.caper.CaperMode;
 import dev.redflag.production.datacollider.DataColliderMode;
@@ -18,6 +16,8 @@ import dev.redflag.production.racechaser.CandidateLines;
 import dev.redflag.production.racechaser.PairSelection;
 import dev.redflag.production.racechaser.RaceChaserMode;
 import dev.redflag.production.runtime.caper.CaperDetector;
+import dev.redflag.runtime.config.Aims;
+import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

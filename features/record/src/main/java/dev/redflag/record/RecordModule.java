@@ -18,11 +18,15 @@ public final class RecordModule implements FeatureModule {
   }
 
   @Override
-  public @Nullable TraceOutput startTrace(Options options, Detector detector) throws OptionException {
+  public @Nullable TraceOutput startTrace(Options options, Detector detector)
+      throws OptionException {
     try {
-      return options.record() == null ? null : Recording.begin(detector, options.record(), options.launch());
+      return options.record() == null
+          ? null
+          : Recording.begin(detector, options.record(), options.launch());
     } catch (IOException e) {
-      throw new OptionException("cannot write the trace '" + options.record() + "' (" + e.getMessage() + ")");
+      throw new OptionException(
+          "cannot write the trace '" + options.record() + "' (" + e.getMessage() + ")");
     }
   }
 }

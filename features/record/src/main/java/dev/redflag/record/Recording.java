@@ -6,7 +6,6 @@ import dev.redflag.agent.output.TraceOutput;
 import dev.redflag.record.runtime.Recorder;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.format.ContainerFormat;
-import dev.redflag.runtime.shadow.Sweepable;
 import java.io.IOException;
 import java.nio.file.Path;
 

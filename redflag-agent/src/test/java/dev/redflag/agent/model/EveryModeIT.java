@@ -2,9 +2,9 @@ package dev.redflag.agent.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.file.PairsFile;
-import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;

@@ -1,6 +1,5 @@
 package dev.redflag.cli.command;
 
-import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;
@@ -9,6 +8,7 @@ import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.ClassPath;
 import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.code.LoadedClassList;
+import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.report.file.OutputKind;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;

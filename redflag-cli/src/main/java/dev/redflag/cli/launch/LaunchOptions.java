@@ -1,19 +1,19 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.production.aim.AimFiles;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
-import dev.redflag.pairs.file.PairsFileException;
-import dev.redflag.pairs.file.PairsIndex;
-import dev.redflag.pairs.file.SeenSites;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.pairs.file.PairsFileException;
+import dev.redflag.pairs.file.PairsIndex;
+import dev.redflag.pairs.file.SeenSites;
+import dev.redflag.production.aim.AimFiles;
 import dev.redflag.report.file.OutputKind;
 import dev.redflag.runtime.format.ContainerFormat;
 import java.io.File;

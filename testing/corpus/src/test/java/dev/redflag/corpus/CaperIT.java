@@ -2,12 +2,12 @@ package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.pairs.StaticPairs;
+import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.pairs.file.PairsIndex;
 import dev.redflag.pairs.file.SeenSites;
-import dev.redflag.pairs.StaticPairs;
-import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.testkit.jvm.Batch;
 import dev.redflag.testkit.jvm.BatchMain;
 import dev.redflag.testkit.jvm.CorpusProgram;

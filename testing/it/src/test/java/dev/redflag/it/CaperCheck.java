@@ -2,11 +2,11 @@ package dev.redflag.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.pairs.StaticPairs;
+import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.pairs.file.SeenSites;
-import dev.redflag.pairs.StaticPairs;
-import dev.redflag.pairs.code.CodeSource;
 import dev.redflag.testkit.jvm.Findings;
 import dev.redflag.testkit.jvm.Outcome;
 import dev.redflag.testkit.jvm.PossibleRaces;

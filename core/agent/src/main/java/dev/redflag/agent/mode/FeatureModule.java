@@ -1,12 +1,12 @@
 package dev.redflag.agent.mode;
 
-import dev.redflag.runtime.config.Aims;
-import dev.redflag.agent.output.TraceOutput;
-import dev.redflag.runtime.detector.Detector;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.EndReport;
+import dev.redflag.agent.output.TraceOutput;
+import dev.redflag.runtime.config.Aims;
+import dev.redflag.runtime.detector.Detector;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.Map;
@@ -51,8 +51,11 @@ public interface FeatureModule {
     return null;
   }
 
-  /** Starts to record the events that a detector gets, or returns null if nothing is to be recorded. */
-  default @Nullable TraceOutput startTrace(Options options, Detector detector) throws OptionException {
+  /**
+   * Starts to record the events that a detector gets, or returns null if nothing is to be recorded.
+   */
+  default @Nullable TraceOutput startTrace(Options options, Detector detector)
+      throws OptionException {
     return null;
   }
 

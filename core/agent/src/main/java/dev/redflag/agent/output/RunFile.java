@@ -33,7 +33,8 @@ public final class RunFile implements BlockSink {
    * @param content what the file is to hold, see {@link ContainerFormat}; one that holds something
    *     else is left alone
    */
-  public static RunFile open(String name, Path launch, String claim, int content) throws IOException {
+  public static RunFile open(String name, Path launch, String claim, int content)
+      throws IOException {
     String pid = Long.toString(ProcessHandle.current().pid());
     Path path = Path.of(name.replace("%p", pid)).toAbsolutePath();
     Files.createDirectories(path.getParent());

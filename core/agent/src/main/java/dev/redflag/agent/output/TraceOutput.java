@@ -9,7 +9,9 @@ public interface TraceOutput {
   /** Returns the detector to install. */
   Detector detector();
 
-  /** Declares that the trace has the calls that take locks, and perhaps all that prediction needs. */
+  /**
+   * Declares that the trace has the calls that take locks, and perhaps all that prediction needs.
+   */
   void declareDetail(boolean forPrediction);
 
   /** Starts to write the events regularly, so that little is lost if the JVM is killed. */

@@ -1,7 +1,7 @@
 package dev.redflag.detectors.multirace;
 
-import dev.redflag.runtime.detector.DetectorWrapper;
 import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.DetectorWrapper;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.thread.Threads;
 

@@ -2,10 +2,10 @@ package dev.redflag.deep.agent;
 
 import com.google.gson.Gson;
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.launch.JvmArguments;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.launch.JvmArguments;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package dev.redflag.deep.agent;
 
 import dev.redflag.agent.lifecycle.OwnThread;
-import dev.redflag.launch.TestLauncher;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestTracker;
+import dev.redflag.launch.TestLauncher;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;

@@ -3,10 +3,10 @@ package dev.redflag.explore.frameworks;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
-import dev.redflag.launch.PlatformLauncher;
 import dev.redflag.explore.tests.ControlledTests;
 import dev.redflag.explore.tests.InPlaceTests;
 import dev.redflag.instrument.tests.InterceptionPoint;
+import dev.redflag.launch.PlatformLauncher;
 import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.launch.JvmArguments;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -17,6 +16,7 @@ import dev.redflag.explore.worker.Supervisor;
 import dev.redflag.explore.worker.Target;
 import dev.redflag.explore.worker.Worker;
 import dev.redflag.explore.worker.WorkerCommand;
+import dev.redflag.launch.JvmArguments;
 import java.io.IOException;
 import java.redflag.ExploreMain;
 import java.util.ArrayList;

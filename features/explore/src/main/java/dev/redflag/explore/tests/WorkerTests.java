@@ -1,6 +1,5 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.launch.TestLauncher;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -14,6 +13,7 @@ import dev.redflag.explore.worker.Request;
 import dev.redflag.explore.worker.Target;
 import dev.redflag.explore.worker.Worker;
 import dev.redflag.explore.worker.WorkerChannel;
+import dev.redflag.launch.TestLauncher;
 import dev.redflag.runtime.race.Races;
 import java.io.IOException;
 import java.io.InputStream;

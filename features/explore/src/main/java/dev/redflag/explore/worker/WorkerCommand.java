@@ -1,10 +1,10 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.launch.JvmArguments;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
+import dev.redflag.launch.JvmArguments;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

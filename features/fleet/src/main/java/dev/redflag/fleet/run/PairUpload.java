@@ -1,6 +1,5 @@
 package dev.redflag.fleet.run;
 
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.ClassDigests;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.Fleet;
@@ -8,6 +7,7 @@ import dev.redflag.pairs.HeldObjects;
 import dev.redflag.pairs.SiteAnchors;
 import dev.redflag.pairs.StaticPairs;
 import dev.redflag.pairs.code.CodeSource;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.text.FirstNames;
 import java.io.IOException;
 import java.io.PrintStream;

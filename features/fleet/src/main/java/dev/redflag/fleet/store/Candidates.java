@@ -1,13 +1,13 @@
 package dev.redflag.fleet.store;
 
+import dev.redflag.fleet.RunReport;
+import dev.redflag.fleet.SitePairName;
+import dev.redflag.fleet.Version;
 import dev.redflag.pairs.file.PairGroup;
 import dev.redflag.pairs.file.PairSite;
 import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.pairs.file.PairsFileException;
-import dev.redflag.fleet.RunReport;
-import dev.redflag.fleet.SitePairName;
-import dev.redflag.fleet.Version;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.sql.SQLException;

@@ -1,11 +1,11 @@
 package dev.redflag.fleet.store;
 
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.Version;
+import dev.redflag.pairs.file.Pairs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.redflag.fleet.store;
 
 import dev.redflag.analysis.file.WholeFile;
-import dev.redflag.pairs.file.PairsFile;
-import dev.redflag.pairs.file.PairsFileException;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.RunReport.Kind;
 import dev.redflag.fleet.SitePairName;
+import dev.redflag.pairs.file.PairsFile;
+import dev.redflag.pairs.file.PairsFileException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -1,6 +1,5 @@
 package dev.redflag.fleet.store;
 
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.FleetStatus;
 import dev.redflag.fleet.RunReport;
@@ -8,6 +7,7 @@ import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.StoreSize;
 import dev.redflag.fleet.Version;
+import dev.redflag.pairs.file.Pairs;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,6 @@ package dev.redflag.fleet.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.pairs.file.PairGroup;
-import dev.redflag.pairs.file.PairSite;
-import dev.redflag.pairs.file.Pairs;
 import dev.redflag.fleet.Assignment;
 import dev.redflag.fleet.FleetStatus;
 import dev.redflag.fleet.RunReport;
@@ -12,6 +9,9 @@ import dev.redflag.fleet.RunReport.Kind;
 import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.fleet.Version;
+import dev.redflag.pairs.file.PairGroup;
+import dev.redflag.pairs.file.PairSite;
+import dev.redflag.pairs.file.Pairs;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.runtime.site.SiteNameException;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.redflag.pairs.heap;
 
 import static dev.redflag.pairs.heap.ContainerTypes.OBJECT;
 
-import dev.redflag.pairs.file.ObjectSet;
 import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.flow.ValueSources;
 import dev.redflag.pairs.code.ArrayCalls;
@@ -12,6 +11,7 @@ import dev.redflag.pairs.code.JdkCalls;
 import dev.redflag.pairs.code.MethodBodies;
 import dev.redflag.pairs.code.MethodCode;
 import dev.redflag.pairs.code.StateCalls;
+import dev.redflag.pairs.file.ObjectSet;
 import dev.redflag.pairs.flow.TypeFlow;
 import java.io.IOException;
 import java.util.BitSet;

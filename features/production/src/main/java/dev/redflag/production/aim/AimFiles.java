@@ -2,13 +2,13 @@ package dev.redflag.production.aim;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
+import dev.redflag.analysis.run.Run;
 import dev.redflag.pairs.file.PairGroup;
 import dev.redflag.pairs.file.PairSite;
 import dev.redflag.pairs.file.Pairs;
 import dev.redflag.pairs.file.PairsFile;
 import dev.redflag.pairs.file.PairsFileException;
 import dev.redflag.pairs.file.SeenSites;
-import dev.redflag.analysis.run.Run;
 import dev.redflag.report.binary.SessionReader;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.runtime.config.Aims;

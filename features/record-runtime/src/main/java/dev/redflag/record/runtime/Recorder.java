@@ -1,10 +1,10 @@
 package dev.redflag.record.runtime;
 
-import dev.redflag.runtime.detector.DetectorWrapper;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.Detector;
+import dev.redflag.runtime.detector.DetectorWrapper;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Sweepable;

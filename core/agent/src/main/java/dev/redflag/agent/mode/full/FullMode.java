@@ -8,12 +8,11 @@ import dev.redflag.agent.mode.CheckedAccesses;
 import dev.redflag.agent.mode.FeatureModule;
 import dev.redflag.agent.mode.FeatureModules;
 import dev.redflag.agent.mode.RunContext;
-
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
-import dev.redflag.agent.output.TraceOutput;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.output.TraceOutput;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
