@@ -2,8 +2,8 @@ package dev.redflag.production.datacollider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.agent.options.Suspects;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.production.aim.Suspects;
 import dev.redflag.production.datacollider.LoadedCode.Group;
 import dev.redflag.production.runtime.sampling.Chance;
 import java.lang.instrument.Instrumentation;

@@ -1,10 +1,10 @@
 package dev.redflag.production.datacollider;
 
 import dev.redflag.agent.options.CollideOptions;
-import dev.redflag.agent.options.Suspects;
 import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.Scope;
+import dev.redflag.production.aim.Suspects;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.instrument.sampling.EndlessLoops;
 import dev.redflag.production.instrument.sampling.ObjectCalls;

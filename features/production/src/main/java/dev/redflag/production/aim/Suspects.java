@@ -1,4 +1,4 @@
-package dev.redflag.agent.options;
+package dev.redflag.production.aim;
 
 import java.util.HashMap;
 import java.util.HashSet;
