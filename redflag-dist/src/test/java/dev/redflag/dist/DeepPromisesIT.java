@@ -160,7 +160,7 @@ class DeepPromisesIT {
     project.test(
         "public abstract class Base { @Test public void counts() { org.testng.Assert.assertTrue(ServerTest.isUp); Tickets.next(); } }");
     project.test(
-        "public class ServerTest { static boolean isUp; @BeforeSuite public void start() { isUp = true; } }");
+        "public class ServerTest { static boolean isUp; @BeforeSuite public void start() { isUp = true; } @Test public void answers() {} }");
     String log = project.run("deep", "notRepeated=ImportTest:OrdersTest#pays").failed();
     assertThat(log).contains("1. Proved race: com.acme.Tickets.last");
     assertThat(project.paste(SmallProject.repeatsIn(log).get(0)).failed())
@@ -249,8 +249,9 @@ class DeepPromisesIT {
     project.run("check", "skip=true").passed();
     project.sample.write("calls.log", "");
     assertThat(project.run("deep", "rows=false").passed())
-        .containsPattern("change the file \\S*notes.txt: NotesTest#startsEmpty\\.")
-        .containsPattern("change the file \\S*conf: SettingsTest#hasDefaults\\.")
+        .contains(
+            "change the file notes.txt: NotesTest#startsEmpty.",
+            "change the file conf: SettingsTest#hasDefaults.")
         .contains(
             "to change a file: LogTest#deletesWhenRepeated.",
             "had 5 tests, of which 3 may be repeated");
@@ -303,8 +304,9 @@ class DeepPromisesIT {
 
   @Test
   void aProjectWithoutTestsDoesNotPass() throws IOException {
-    assertThat(new SmallProject(tool, JUPITER).run("deep").failed())
-        .contains("the agent saw no test");
+    SmallProject project = new SmallProject(tool, JUPITER);
+    Distribution.delete(project.sample.file("src/test"));
+    assertThat(project.run("deep").failed()).contains("the agent saw no test");
   }
 
   @Test

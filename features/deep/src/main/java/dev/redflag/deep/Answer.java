@@ -188,7 +188,10 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         .flatMap(Function.identity())
         .filter(
             frame ->
-                !frame.isEmpty() && !Frames.isFramework(frame) && !ASSERTION_LIBRARIES.match(frame))
+                !frame.isEmpty()
+                    && !frame.contains(".access$")
+                    && !Frames.isFramework(frame)
+                    && !ASSERTION_LIBRARIES.match(frame))
         .findFirst()
         .orElse("");
   }

@@ -1,6 +1,5 @@
 package dev.redflag.deep;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,11 +65,5 @@ final class Omissions {
             .map(name -> name.indexOf('#') < 0 ? name : name.replaceFirst("^[^#]*\\.", ""))
             .collect(Collectors.joining(", "))
         + (more == 0 ? "" : " and " + more + " more");
-  }
-
-  /** Returns a file's name, relative to the working directory if it lies there. */
-  static String shown(Path file) {
-    Path here = Path.of("").toAbsolutePath();
-    return (file.startsWith(here) ? here.relativize(file) : file).toString();
   }
 }

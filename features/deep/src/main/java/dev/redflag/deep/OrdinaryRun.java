@@ -122,7 +122,7 @@ final class OrdinaryRun {
           case FAILED -> "they failed in the ordinary run";
           case PROCESS -> "they start a process";
           case HOST -> "they write to an address outside loopback";
-          case FILE -> "they change the file " + Omissions.shown(Path.of(line.value()));
+          case FILE -> "they change the file " + fileOf(line);
           default -> null;
         };
     List<String> concerned = reason == null ? List.of() : testsOf(line.subject());
@@ -145,6 +145,18 @@ final class OrdinaryRun {
         omissions.addNotRepeated(line.subject(), "their set-up skips them");
       }
     }
+  }
+
+  /**
+   * Returns the name of a changed file, relative to the tests' working directory if it lies there.
+   */
+  private String fileOf(TestLog.Line line) {
+    RecordedJvm jvm = jvms.get(line.jvm());
+    Path file = Path.of(line.value());
+    return ((jvm != null && file.startsWith(jvm.directory()))
+            ? Path.of(jvm.directory()).relativize(file)
+            : file)
+        .toString();
   }
 
   /** Leaves out the tests that have never passed, and those that cannot run without one of them. */

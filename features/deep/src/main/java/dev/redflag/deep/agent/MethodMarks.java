@@ -88,7 +88,7 @@ public final class MethodMarks implements ClassFileTransformer {
     if (TestFrameworkWeaver.concerns(className)) {
       onFramework.run();
     }
-    Path root = roles.locationOf(domain).path();
+    Path root = roles.locationOf(className, domain).path();
     boolean isMain = root != null && roles.of(className, domain) == ClassRoles.ClassRole.MAIN;
     boolean isJdbc =
         ConstantPools.hasText(bytes, STATEMENTS.get(0))

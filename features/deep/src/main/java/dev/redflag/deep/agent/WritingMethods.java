@@ -1,6 +1,7 @@
 package dev.redflag.deep.agent;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.analysis.finding.GeneratedNames;
 import java.lang.reflect.Proxy;
 import java.util.Iterator;
 import java.util.Optional;
@@ -11,9 +12,6 @@ import java.util.stream.Stream;
 final class WritingMethods {
   private static final Pattern WRITE =
       Pattern.compile("(?is)(?:\\s|/\\*.*?\\*/)*+(?:insert|update|delete|merge|replace|upsert)\\b");
-
-  /** What a framework appends to the name of a class that it extends. */
-  private static final Pattern GENERATED = Pattern.compile("\\$\\$.*|_Subclass.*|_ClientProxy");
 
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
 
@@ -71,6 +69,6 @@ final class WritingMethods {
   }
 
   private static String nameOf(Class<?> type) {
-    return GENERATED.matcher(type.getName()).replaceFirst("");
+    return GeneratedNames.userClass(type.getName());
   }
 }

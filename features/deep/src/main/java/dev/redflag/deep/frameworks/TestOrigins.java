@@ -58,11 +58,13 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
   private @Nullable Object intercept(FrameworkAdapter.Event event, TestFeatures features) {
     if (event.point() == InterceptionPoint.PLATFORM_STARTED) {
       TestTracker.unobserved(t -> notePlatform(event.value()));
+    } else if (event.point() == InterceptionPoint.TESTNG_SWITCHED && event.passed() != null) {
+      TestTracker.unobserved(t -> noteTestNg(event.value(), features.onPlatform));
     } else if (!features.onPlatform && event.passed() != null) {
       switch (event.point()) {
         case JUNIT4_CLASS -> TestTracker.unobserved(t -> noteRunner(event.receiver()));
         case JUNIT4_STARTED -> TestTracker.unobserved(t -> noteJunit4(event.value()));
-        case TESTNG_SWITCHED -> TestTracker.unobserved(t -> noteTestNg(event.value()));
+
         default -> {}
       }
     }
@@ -102,12 +104,14 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
         new Junit4Node(description));
   }
 
-  private boolean noteTestNg(Object result) throws ReflectiveOperationException {
+  private boolean noteTestNg(Object result, boolean isOnPlatform)
+      throws ReflectiveOperationException {
     String name = TestNgNode.nameOf(result);
     if (name == null || TestNgInvocation.isDryRun()) {
       return false;
     } else if (TestNgNode.isOfTest(result)) {
-      return add(name, Framework.TESTNG, "-", TestId.classOf(name), new TestNgNode(result));
+      return !isOnPlatform
+          && add(name, Framework.TESTNG, "-", TestId.classOf(name), new TestNgNode(result));
     }
     Method method = TestNgNode.javaMethodOf(TestNgNode.methodOf(result));
     if (method != null && TestNgNode.hasAnnotation(method, "(Before|After)(Suite|Test|Groups)")) {
