@@ -64,6 +64,6 @@ final class RowCoverage {
         Math.max(
             (double) Step.REHEARSALS.weight / weights,
             Math.min(1, (double) usedMillis / totalMillis));
-    return (long) Math.ceil(Math.max(totalMillis + 1, needed / share) / MINUTE);
+    return (long) Math.ceil(Math.max(totalMillis + 1.0, needed / share) / MINUTE);
   }
 }
