@@ -168,11 +168,11 @@ final class Repeater {
       task.waiting.removeAll(result.finished());
       task.waiting.removeAll(result.leftOut().keySet());
     }
-    result.leftOut().forEach(this::dropIfFinal);
+    result.leftOut().forEach(this::dropFromLaterSteps);
   }
 
-  private void dropIfFinal(String test, RepetitionResult.Miss miss) {
-    for (Step step : miss.isFinal() ? List.of(Step.values()) : List.<Step>of()) {
+  private void dropFromLaterSteps(String test, RepetitionResult.Miss miss) {
+    for (Step step : miss.barredSteps()) {
       agenda.tasksOf(step).forEach(task -> task.waiting.remove(test));
       ledgerOf(step).drop(test, miss);
     }

@@ -58,9 +58,13 @@ record RepetitionResult(
       return this == NOT_TWINNED || this == UNFINISHED;
     }
 
-    /** Returns true if no later step may repeat such a test. */
-    boolean isFinal() {
-      return this == REFUSED || this == HUNG;
+    /** Returns the steps that must not, or need not, repeat such a test again. */
+    List<Step> barredSteps() {
+      return switch (this) {
+        case REFUSED, HUNG -> List.of(Step.values());
+        case NOT_TWINNED -> List.of(Step.SHARING);
+        default -> List.of();
+      };
     }
   }
 

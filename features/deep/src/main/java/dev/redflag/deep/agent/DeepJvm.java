@@ -38,7 +38,8 @@ final class DeepJvm {
     }
     this.watch = new TestWatch(log, plan, options.explore().worker());
     run.context().tests().observe(watch);
-    this.recorder = plan == null ? new JvmRecorder(log, options) : null;
+    this.recorder =
+        (plan == null && !options.explore().worker()) ? new JvmRecorder(log, options) : null;
     if (recorder != null) {
       run.context().contributions().addAdapters(new TestOrigins(recorder));
     }
