@@ -23,7 +23,7 @@ class ManualIT {
   @Test
   @Tag("full")
   void theStepsOfGettingStartedHaveTheDescribedResults() throws Exception {
-    assertThat(Manual.block(START, "xml", "redflag-maven-plugin"))
+    assertThat(Manual.block("docs/ci.md", "xml", "redflag-maven-plugin"))
         .isEqualTo(Manual.block("README.md", "xml", "redflag-maven-plugin"));
     Sample sample = Maven.withPlugin("junit5");
     Distribution.delete(sample.file("src"));
@@ -34,7 +34,7 @@ class ManualIT {
         "src/test/java/com/acme/CartTest.java", Manual.block(START, "java", "class CartTest"));
     List<String> commands = Manual.blocks(START, "sh");
 
-    String log = run(sample, commands.get(1)).failed();
+    String log = run(sample, commands.get(0)).failed();
     assertShows(log, Manual.block(START, "text", "Variable: com.acme.Cart"));
 
     sample.write("races.txt", Manual.block(START, "text", "[cart-total]"));
@@ -43,7 +43,7 @@ class ManualIT {
 
     sample.replace(
         cart, "  public void add(int price) {\n", Manual.block(START, "java", "synchronized"));
-    assertThat(run(sample, commands.get(1)).passed()).contains("Redflag: 0 findings in 1 JVM");
+    assertThat(run(sample, commands.get(0)).passed()).contains("Redflag: 0 findings in 1 JVM");
 
     sample.write(cart, racy);
     run(sample, commands.get(2)).passed();
@@ -72,7 +72,7 @@ class ManualIT {
     assertThat(log)
         .contains(Manual.block(START, "text", "Candidate 1").lines().toList())
         .contains("Findings proved 1 of 1 candidate");
-    assertShows(log, Manual.block(START, "text", "DATA RACE"));
+    assertShows(log, Manual.block(START, "text", "Shared through:"));
 
     run(sample, matches("fail on new ones: (.*)", log).get(0) + " -Dredflag.stableRuns=0").passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("Object com.acme.Prices.FORMAT");
@@ -117,7 +117,7 @@ class ManualIT {
 
   @Test
   void thePagesNameThisVersion() throws IOException {
-    for (String page : List.of("README.md", START, "docs/running.md")) {
+    for (String page : List.of("README.md", START, "docs/ci.md", "docs/running.md")) {
       assertThat(matches("\\b(0\\.\\d+\\.\\d+)\\b", Manual.page(page)))
           .isNotEmpty()
           .containsOnly(Distribution.VERSION);

@@ -17,7 +17,7 @@ final class SuppressionOptions {
   @Option(
       names = "--baseline",
       paramLabel = "FILE",
-      description = "Baseline file. Only races that are not in it are reported.")
+      description = "Baseline file. Only races that are not in it are printed.")
   private Path baseline;
 
   @Option(

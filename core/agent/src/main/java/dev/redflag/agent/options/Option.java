@@ -55,7 +55,7 @@ public enum Option {
       Type.FLAG,
       Place.BOTH,
       "off",
-      "Run each test in two threads at once, and report the races on what the product shares. Side effects happen twice, and a test that fails without a finding is skipped."),
+      "Run each test in two threads at once, and report the races on what main code shares. Side effects happen twice, and a test that fails without a finding is skipped."),
   THREAD_SAFE(
       "thread-safe",
       Type.PATTERNS,
@@ -168,7 +168,7 @@ public enum Option {
       "report",
       Type.FOLDER,
       Place.COMMAND,
-      "none",
+      "redflag-report for deep, otherwise none",
       "Write an HTML report (index.html), SARIF, JSON and JUnit XML to this directory."),
   SOURCE_ROOT(
       "source-root",
@@ -216,7 +216,7 @@ public enum Option {
       "fail-on",
       Type.NAME,
       Place.BOTH,
-      "all; project in the build plugins",
+      "all; project in deep and the build plugins",
       "Which findings fail the run: all, project to leave out races inside dependencies, or main to also leave out races that lie wholly in test code."),
   FAIL_ON_SUSPECTED(
       "fail-on-suspected",
@@ -290,7 +290,7 @@ public enum Option {
       Type.SHARE,
       Place.BOTH,
       "5%",
-      "For racechaser and datacollider: the share of the run time that detection may use. In fast mode: the share that re-arming may use."),
+      "For racechaser and datacollider: the share of the run time that detection may use. In fast mode: the share that rechecking may use."),
   DELAY(
       "delay",
       Type.NUMBER,

@@ -29,8 +29,10 @@ class OptionsDocTest {
         """
         # Options
 
-        This page is generated from the option table, `dev.redflag.agent.options.Option`. The build
-        plugins take the same options; see [Running](running.md).
+        This page is generated from the option table, `dev.redflag.agent.options.Option`. The
+        [build plugins](running.md) take all options except `json` and those marked "file only". They
+        also have [`stableRuns`](suppressions.md#baselines),
+        [`failOnCandidates`](scan.md#fail-on-new-candidates) and [`skip`](running.md#maven).
 
         | `redflag run` | agent, file | property | environment | default | what it does |
         | --- | --- | --- | --- | --- | --- |
