@@ -152,7 +152,7 @@ class DeepPromisesIT {
         """);
     project.test(
         """
-        public class OrdersTest extends Base {
+        @Listeners(Timer.class) public class OrdersTest extends Base {
           @BeforeMethod public void place(java.lang.reflect.Method test) throws IOException { Calls.log("before " + test.getName()); }
           @Test public void pays() throws IOException { Calls.log("pays"); }
         }
@@ -160,13 +160,25 @@ class DeepPromisesIT {
     project.test(
         "public abstract class Base { @Test public void counts() { org.testng.Assert.assertTrue(ServerTest.isUp); Tickets.next(); } }");
     project.test(
+        """
+        import org.testng.*;
+        public class Timer implements IInvokedMethodListener {
+          final Set<Object> started = ConcurrentHashMap.newKeySet();
+          @Override public void beforeInvocation(IInvokedMethod method, ITestResult result) { started.add(result.getMethod()); }
+          @Override public void afterInvocation(IInvokedMethod method, ITestResult result) {
+            try { if (!started.remove(result.getMethod())) Calls.log("unpaired"); } catch (IOException e) { throw new UncheckedIOException(e); }
+          }
+        }
+        """);
+    project.test(
         "public class ServerTest { static boolean isUp; @BeforeSuite public void start() { isUp = true; } @Test public void answers() {} }");
     String log = project.run("deep", "notRepeated=ImportTest:OrdersTest#pays").failed();
     assertThat(log).contains("1. Proved race: com.acme.Tickets.last");
     assertThat(project.paste(SmallProject.repeatsIn(log).get(0)).failed())
         .contains("Shared through: com.acme.Tickets.last");
     assertThat(project.calls())
-        .containsOnlyOnce("before class", "after class", "imports", "before pays", "pays");
+        .containsOnlyOnce("before class", "after class", "imports", "before pays", "pays")
+        .doesNotContain("unpaired");
   }
 
   @Test

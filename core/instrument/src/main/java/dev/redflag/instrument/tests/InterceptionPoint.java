@@ -37,6 +37,7 @@ public enum InterceptionPoint {
   TESTNG_SWITCHED(Kind.LAST_ARGUMENT, "Reporter setCurrentTestResult("),
   TESTNG_LISTENERS(
       Kind.LAST_ARGUMENT, "Invoker|BaseInvoker|TestInvoker runInvokedMethodListeners("),
+  TESTNG_NOTIFY(Kind.ENTRY, "InvokedMethodListenerInvoker invokeListener("),
   TESTNG_TEST(Kind.ENTRY, "Invoker|TestInvoker invokeMethod("),
   TESTNG_INVOKE(
       Kind.ENTRY,

@@ -33,6 +33,10 @@ public final class TestNgAdapter implements FrameworkAdapter {
     switch (event.point()) {
       case TESTNG_SWITCHED -> unobserved(t -> switchTo(t, event.passed()));
       case TESTNG_LISTENERS -> onInvocation(event);
+      case TESTNG_NOTIFY -> {
+        return event.returnIf(
+            Boolean.TRUE.equals(unobserved(t -> wasSkippedByAgent(event.receiver()))));
+      }
       case TESTNG_TEST -> {
         return isSkipped(features, event) ? passWithoutSetUp(event) : event.passed();
       }
@@ -58,6 +62,15 @@ public final class TestNgAdapter implements FrameworkAdapter {
                   return features.controls.skips(
                       test.testClass().getName() + '#' + test.methodName());
                 }));
+  }
+
+  /** A listener that has not seen the start of a skipped test must not see its end. */
+  private static boolean wasSkippedByAgent(Object invoker) throws ReflectiveOperationException {
+    Object result = Reflective.field(invoker, "m_testResult");
+    return result != null
+        && callAs(result, RESULT, "getThrowable") instanceof Throwable thrown
+        && thrown.getClass().getName().equals("org.testng.SkipException")
+        && TestControls.REASON.equals(thrown.getMessage());
   }
 
   private @Nullable Object passWithoutSetUp(Event event) {
