@@ -2,6 +2,7 @@ package dev.redflag.dist;
 
 import static dev.redflag.dist.SmallProject.Framework.JUNIT4;
 import static dev.redflag.dist.SmallProject.Framework.JUPITER;
+import static dev.redflag.dist.SmallProject.Framework.OLD_TESTNG;
 import static dev.redflag.dist.SmallProject.Framework.TESTNG;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -179,6 +180,29 @@ class DeepPromisesIT {
     assertThat(project.calls())
         .containsOnlyOnce("before class", "after class", "imports", "before pays", "pays")
         .doesNotContain("unpaired");
+  }
+
+  @Test
+  void anOldTestNgRepeatsAndCountsOnlyThePlannedTests() throws IOException {
+    SmallProject project = new SmallProject(tool, OLD_TESTNG);
+    project.configure(
+        "<plugin><artifactId>maven-surefire-plugin</artifactId><version>2.22.2</version></plugin>",
+        "");
+    project.test(
+        """
+        public class TicketsTest {
+          @Test public void adds() { Sums.twice(1); }
+          @Test public void counts() { Tickets.next(); }
+          @Test public void waits() throws Exception { Thread t = new Thread(() -> Sums.twice(2)); t.start(); t.join(); }
+        }
+        """);
+    String log = project.run("deep").failed();
+    assertThat(log)
+        .contains("1. Proved race: com.acme.Tickets.last", "Exploration finished 1 of 1 test")
+        .doesNotContain("internal error", "concurrent test");
+    assertThat(project.paste(SmallProject.repeatsIn(log).get(0)).failed())
+        .contains("Shared through: com.acme.Tickets.last")
+        .doesNotContain("internal error", "failed without a finding");
   }
 
   @Test

@@ -19,7 +19,8 @@ final class SmallProject {
     JUPITER(
         "org.junit.jupiter:junit-jupiter:5.14.4", "useJUnitPlatform()", "org.junit.jupiter.api"),
     JUNIT4("junit:junit:4.13.2", "useJUnit()", "org.junit"),
-    TESTNG("org.testng:testng:7.11.0", "useTestNG()", "org.testng.annotations");
+    TESTNG("org.testng:testng:7.11.0", "useTestNG()", "org.testng.annotations"),
+    OLD_TESTNG("org.testng:testng:6.8.8", "useTestNG()", "org.testng.annotations");
 
     final String artifact;
     final String gradle;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the tests of TestNG under the scheduler. */
 final class TestNgExploration implements FrameworkAdapter {
   private final ControlledTests tests;
+  private final TestFeatures features;
   private final TestNgAdapter results;
   private volatile @Nullable TestNgRepetition repetition;
 
@@ -24,6 +25,7 @@ final class TestNgExploration implements FrameworkAdapter {
 
   TestNgExploration(ControlledTests tests, TestFeatures features) {
     this.tests = tests;
+    this.features = features;
     this.results = new TestNgAdapter(features);
   }
 
@@ -58,7 +60,10 @@ final class TestNgExploration implements FrameworkAdapter {
 
   /** Returns the result of a test that the explorer has taken, or else null. */
   private @Nullable Object repeat(Event event) throws Throwable {
-    if (!tests.isBetweenRuns() || repetition != null || TestNgInvocation.isDryRun()) {
+    if (!tests.isBetweenRuns()
+        || repetition != null
+        || TestNgInvocation.isDryRun()
+        || TestNgAdapter.isSkipped(features, event)) {
       return null;
     }
     TestNgInvocation call = TestNgInvocation.of(event.arguments());

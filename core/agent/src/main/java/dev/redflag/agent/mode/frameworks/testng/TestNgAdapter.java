@@ -67,8 +67,11 @@ public final class TestNgAdapter implements FrameworkAdapter {
   /** A listener that has not seen the start of a skipped test must not see its end. */
   private static boolean wasSkippedByAgent(Object invoker) throws ReflectiveOperationException {
     Object result = Reflective.field(invoker, "m_testResult");
-    return result != null
-        && callAs(result, RESULT, "getThrowable") instanceof Throwable thrown
+    return result != null && isOwnSkip(callAs(result, RESULT, "getThrowable"));
+  }
+
+  private static boolean isOwnSkip(@Nullable Object outcome) {
+    return outcome instanceof Throwable thrown
         && thrown.getClass().getName().equals("org.testng.SkipException")
         && TestControls.REASON.equals(thrown.getMessage());
   }
@@ -165,7 +168,7 @@ public final class TestNgAdapter implements FrameworkAdapter {
     }
     boolean failed = Objects.equals(callAs(result, RESULT, "getStatus"), TestNgNode.FAILURE);
     Object thrown = callAs(result, RESULT, "getThrowable");
-    if (error == null && failed && !TestNgNode.hasPassed(result)) {
+    if (error == null && failed && !TestNgNode.hasPassed(result) && !isOwnSkip(thrown)) {
       features.controls.hint(TestNgNode.nameOf(result), thrown);
     } else if (error != null && TestNgNode.isOfTest(result)) {
       // A failed configuration method would make TestNG skip the tests, and leave them unchecked.

@@ -11,13 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param values the array of its arguments
  */
 public record TestNgInvocation(Object method, @Nullable Object values) {
-  /** Decodes the arguments of {@code invokeMethod}, which TestNG 7 bundles in one object. */
+  /**
+   * Decodes the arguments of {@code invokeMethod}. TestNG 7 bundles them in one object, and early
+   * versions of TestNG 6 pass the index of the instance before the method.
+   */
   public static TestNgInvocation of(@Nullable Object[] arguments) {
     Object first = Objects.requireNonNull(arguments[0]);
+    int method = arguments[1] instanceof Integer ? 2 : 1;
     return first.getClass().getName().endsWith(".TestMethodArguments")
         ? new TestNgInvocation(
             Reflective.get(first, "getTestMethod"), Reflective.call(first, "getParameterValues"))
-        : new TestNgInvocation(Objects.requireNonNull(arguments[1]), arguments[2]);
+        : new TestNgInvocation(Objects.requireNonNull(arguments[method]), arguments[method + 1]);
   }
 
   /**
