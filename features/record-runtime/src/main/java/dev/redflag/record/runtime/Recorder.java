@@ -116,8 +116,8 @@ public final class Recorder extends Detector implements DetectorWrapper {
         out.flush();
       }
     } finally {
-      unlock();
       t.inRuntime = before;
+      unlock();
     }
   }
 
@@ -138,8 +138,8 @@ public final class Recorder extends Detector implements DetectorWrapper {
       }
       return failure != null ? failure : out.failure();
     } finally {
-      unlock();
       t.inRuntime = before;
+      unlock();
     }
   }
 
