@@ -90,7 +90,9 @@ final class TestNgTwins implements TwinAdapter.Part {
       }
       case TESTNG_INVOKE -> {
         Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];
-        return invoke((Method) event.argument(0), event.arguments()[1], values);
+        return TestNgAdapter.configuresSkipped(features, event)
+            ? event.passed()
+            : invoke((Method) event.argument(0), event.arguments()[1], values);
       }
       case TESTNG_STATUS -> {
         return exitStatus((Integer) event.value());

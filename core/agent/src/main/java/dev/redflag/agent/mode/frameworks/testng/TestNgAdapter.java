@@ -17,12 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows, skips and fails the tests of TestNG. */
 public final class TestNgAdapter implements FrameworkAdapter {
-  private final TestFeatures features;
-
   /** Set while TestNG goes through a skipped test. A timeout runs a method in a new thread. */
-  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
-  private final InheritableThreadLocal<@Nullable Boolean> isSkipping =
+  private static final InheritableThreadLocal<@Nullable Boolean> isSkipping =
       new InheritableThreadLocal<>();
+
+  private final TestFeatures features;
 
   public TestNgAdapter(TestFeatures features) {
     this.features = features;
@@ -41,11 +40,7 @@ public final class TestNgAdapter implements FrameworkAdapter {
         return isSkipped(features, event) ? passWithoutSetUp(event) : event.passed();
       }
       case TESTNG_INVOKE -> {
-        return event.returnIf(
-            features.controls.maySkipByName()
-                && Boolean.TRUE.equals(
-                    unobserved(
-                        t -> configuresSkipped((Method) event.argument(0), event.arguments()[1]))));
+        return event.returnIf(configuresSkipped(features, event));
       }
       default -> {}
     }
@@ -85,14 +80,27 @@ public final class TestNgAdapter implements FrameworkAdapter {
     }
   }
 
-  /** TestNG would call the set-up and the tear-down of a test or a class that is skipped. */
-  private boolean configuresSkipped(Method method, @Nullable Object instance) {
+  /**
+   * Returns true if an event of the point {@code TESTNG_INVOKE} calls the set-up or the tear-down
+   * of a test or a class that is skipped.
+   */
+  public static boolean configuresSkipped(TestFeatures features, Event event) {
+    return features.controls.maySkipByName()
+        && Boolean.TRUE.equals(
+            unobserved(
+                t ->
+                    configuresSkipped(
+                        features.controls, (Method) event.argument(0), event.arguments()[1])));
+  }
+
+  private static boolean configuresSkipped(
+      TestControls controls, Method method, @Nullable Object instance) {
     if (TestNgNode.hasAnnotation(method, "(Before|After)Method")) {
       return isSkipping.get() != null;
     }
     return instance != null
         && TestNgNode.hasAnnotation(method, "(Before|After)Class")
-        && features.controls.skips(instance.getClass().getName());
+        && controls.skips(instance.getClass().getName());
   }
 
   /** Follows the thread's current result, and returns true if a test has started. */
