@@ -3,6 +3,7 @@ package dev.redflag.explore.runtime.schedule;
 import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.SchedulerLock;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -93,8 +94,12 @@ public final class Watchdog implements Runnable {
       }
       Scheduler scheduler = Turns.active();
       if (scheduler != null && Turns.isRunning()) {
-        tick(scheduler, start);
-        Turns.dispatch(null);
+        try {
+          tick(scheduler, start);
+          Turns.dispatch(null);
+        } catch (RuntimeException e) {
+          Faults.caught("a tick of the watchdog", e); // If it died, no stall would ever end.
+        }
       }
     }
   }
@@ -105,10 +110,7 @@ public final class Watchdog implements Runnable {
     try {
       running = scheduler.running();
       long now = progressOf(scheduler);
-      boolean works =
-          running != null
-              && running.isInRuntime()
-              && running.thread.getState() == Thread.State.RUNNABLE;
+      boolean works = running != null && running.isInRuntime() && isRunnable(running.thread);
       startNanos = scheduler == watched ? startNanos : lastTick;
       quietTicks = (scheduler == watched && now == progress && !works) ? quietTicks + 1 : 0;
       progressNanos = quietTicks == 0 ? lastTick : progressNanos;
@@ -177,9 +179,17 @@ public final class Watchdog implements Runnable {
       return "a wait for a class initializer, through reflection or a lambda";
     }
     boolean ofJvm = method.startsWith("java.lang.") || method.startsWith("jdk.internal.");
-    boolean blocked =
-        (stack[0].isNativeMethod() && !ofJvm) || running.thread.getState() != Thread.State.RUNNABLE;
+    boolean blocked = (stack[0].isNativeMethod() && !ofJvm) || !isRunnable(running.thread);
     return (blocked && quietTicks >= BLOCKED_TICKS) ? "a call of " + method : null;
+  }
+
+  /** Returns true unless a thread is known to wait. The next tick asks again. */
+  private static boolean isRunnable(Thread thread) {
+    try {
+      return thread.getState() == Thread.State.RUNNABLE;
+    } catch (NullPointerException e) {
+      return true; // On JDK 25, a single call of getState occasionally fails in this way.
+    }
   }
 
   private static boolean isInScheduler(StackTraceElement[] stack) {
