@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** One thread clears two collections under a lock, until another has read them as it is told. */
+/** One thread clears two collections under a lock while another thread reads them. */
 public final class SampledStreams {
   private static final List<Integer> AMOUNTS = new ArrayList<>();
   private static final Set<TimeUnit> UNITS = EnumSet.noneOf(TimeUnit.class);

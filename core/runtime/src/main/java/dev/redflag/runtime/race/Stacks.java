@@ -76,7 +76,7 @@ public final class Stacks {
 
   @DontInline
   private static void take(ThreadState t, int site, boolean atAnyCost) {
-    // A replay has no call chain, and that of a late check is not the access's.
+    // A replayed thread has no stack. After the access, the stack would show another place.
     if (t.thread == null || t.inRuntime || t.reportsLate) {
       return;
     }

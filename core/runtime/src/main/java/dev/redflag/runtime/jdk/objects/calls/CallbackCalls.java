@@ -76,7 +76,7 @@ final class CallbackCalls {
     if (signalled && !noticedChange && (thrown != null || mayEndAtCallback(call))) {
       return;
     }
-    // After that exception, an atomic counter in the callback has ordered the change by chance too.
+    // If the call noticed the change, only a hand-over or polling counts as waiting for it.
     boolean mayHaveWaited = handedOver || order.polls() != call.polls;
     VectorClock awaited = (noticedChange && !mayHaveWaited) ? start : order.awaitedSince(start);
     if (awaited == null || !REWINDS) {
