@@ -82,6 +82,22 @@ class ConstructsTest {
     return tests;
   }
 
+  @TestFactory
+  List<DynamicTest> eachPeeledLoop() {
+    String name = "subject.PeeledLoops";
+    Pruning wholeArrays = new Pruning(Pruning.ON.optimizations(), true);
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Method method : new WovenLoader().initialized(name).getDeclaredMethods()) {
+      if (method.isAnnotationPresent(Expect.class)) {
+        tests.add(
+            DynamicTest.dynamicTest(
+                method.getName(), () -> run(new WovenLoader(wholeArrays), name, method.getName())));
+      }
+    }
+    assertThat(tests).hasSize(6);
+    return tests;
+  }
+
   /** A field stands for no other one that looks the same, here where both classes are known. */
   @Test
   void hiddenFieldsAreFieldsOfTheirOwn() throws Exception {

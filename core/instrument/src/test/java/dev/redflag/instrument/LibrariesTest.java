@@ -102,6 +102,16 @@ class LibrariesTest {
   @ParameterizedTest
   @MethodSource("jars")
   void verifies(File jar) throws Exception {
+    verify(jar, Pruning.ON);
+  }
+
+  @ParameterizedTest
+  @MethodSource("jars")
+  void verifiesWithPeeledLoops(File jar) throws Exception {
+    verify(jar, new Pruning(Pruning.ON.optimizations(), true));
+  }
+
+  private static void verify(File jar, Pruning pruning) throws Exception {
     List<String> names = classesOf(jar);
     Coverage coverage = new Coverage();
     Scope scope = Scope.of("*", "");
@@ -116,7 +126,7 @@ class LibrariesTest {
                     ShadowLayout.WORDS,
                     coverage,
                     new CallTables(new JdkStates(RuleSet.ofJdk()), new JdkArrays(RuleSet.ofJdk())),
-                    Pruning.ON))) {
+                    pruning))) {
       for (String name : names) {
         String problem = woven.link(name);
         if (problem != null && plain.link(name) == null) {

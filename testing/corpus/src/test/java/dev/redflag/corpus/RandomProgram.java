@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /**
  * A program of a few threads, arrays and locks, made of random numbers, as Java source. Its steps
@@ -55,6 +56,12 @@ final class RandomProgram {
 
   /** Compiles programs and the class {@code random.Main} that runs them; returns the class path. */
   static Path compile(Path directory, int first, int count) throws IOException {
+    return compile(directory, first, count, UnaryOperator.identity());
+  }
+
+  /** Compiles programs after an edit of each one's source; returns the class path. */
+  static Path compile(Path directory, int first, int count, UnaryOperator<String> edit)
+      throws IOException {
     Path sources = Files.createDirectories(directory.resolve("sources"));
     List<Path> files = new ArrayList<>();
     files.add(Files.writeString(sources.resolve("Turns.java"), TURNS));
@@ -62,7 +69,7 @@ final class RandomProgram {
     main.append("  public static void main(String[] args) throws Exception {\n");
     for (int i = first; i < first + count; i++) {
       Path file = sources.resolve("P" + i + ".java");
-      files.add(Files.writeString(file, source("P" + i, i)));
+      files.add(Files.writeString(file, edit.apply(source("P" + i, i))));
       main.append("    P" + i + ".run();\n");
     }
     main.append("    System.out.println(\"done\");\n  }\n}\n");

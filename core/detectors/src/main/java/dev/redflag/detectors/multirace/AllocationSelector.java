@@ -32,7 +32,28 @@ public record AllocationSelector(String place, int line) {
   /** Returns true if this selects the allocations on a line of a method. */
   public boolean matches(String className, String method, int sourceLine) {
     return (line == 0 || line == sourceLine)
-        && MultiRaceSettings.isNamed(className + '.' + method, place);
+        && (MultiRaceSettings.isNamed(className + '.' + method, place)
+            || (line != 0 && outermost(className).equalsIgnoreCase(place)));
+  }
+
+  /**
+   * Returns the text after {@link #PREFIX} that selects an allocation. It has no character that a
+   * shell would change.
+   *
+   * @param sourceLine not positive if the class has no line numbers
+   */
+  public static String textOf(String className, String method, int sourceLine) {
+    if (sourceLine > 0) {
+      return outermost(className) + '#' + sourceLine;
+    }
+    String text = method.startsWith("<") ? className : className + '.' + method;
+    return MultiRaceSettings.withoutDollars(text);
+  }
+
+  /** A nested class shares the line numbers of its source file with the outer ones. */
+  private static String outermost(String className) {
+    int dollar = className.indexOf('$', className.lastIndexOf('.') + 2);
+    return dollar < 0 ? className : className.substring(0, dollar);
   }
 
   @Override

@@ -11,8 +11,8 @@ public record Granularity(boolean wholeObjects, int arrayBlock) {
   public static final Granularity FINEST = new Granularity(false, 1);
 
   /**
-   * The granularity that settings ask for: {@code objects} for whole objects, {@code array=N} for
-   * blocks of N elements, {@code array=whole}.
+   * The granularity that settings ask for: {@code objects} for whole objects, {@code fields} for
+   * single fields, {@code array=N} for blocks of N elements, {@code array=whole}.
    *
    * @throws IllegalArgumentException where one is not of these
    */
@@ -21,13 +21,15 @@ public record Granularity(boolean wholeObjects, int arrayBlock) {
     for (String setting : settings) {
       if (setting.equals("objects")) {
         made = new Granularity(true, made.arrayBlock);
+      } else if (setting.equals("fields")) {
+        made = new Granularity(false, made.arrayBlock);
       } else if (setting.equals("array=whole")) {
         made = new Granularity(made.wholeObjects, 0);
       } else if (setting.startsWith("array=")) {
         made = new Granularity(made.wholeObjects, block(setting));
       } else {
         throw new IllegalArgumentException(
-            "has no setting '" + setting + "', but objects, array=N, array=whole, all");
+            "has no setting '" + setting + "', but objects, array=N, array=whole, fields, all");
       }
     }
     return made;
@@ -48,15 +50,5 @@ public record Granularity(boolean wholeObjects, int arrayBlock) {
   /** Whether a unit can only be one location, so that what races on it races. */
   boolean isFinest() {
     return !wholeObjects && arrayBlock == 1;
-  }
-
-  /** The unit of an array's element. */
-  int unitOfElement(int index) {
-    return arrayBlock == 0 ? 0 : index / arrayBlock;
-  }
-
-  /** The unit of an object's field. */
-  int unitOfField(int ordinal) {
-    return wholeObjects ? 0 : ordinal;
   }
 }

@@ -5,15 +5,16 @@ import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.AllocationListener;
+import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.List;
 import jdk.internal.vm.annotation.ForceInline;
@@ -38,19 +39,21 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   /** Level of all that is found while checking is suspended. */
   private static final int SUSPENDED = 1000;
 
-  private final Granularity granularity;
   private final MultiRaceSettings settings;
 
   /** Whether every unit is one location. */
   private final boolean finest;
 
-  private final boolean dependsOnType;
+  private final UnitChoice choice;
 
-  /** Null unless a setting names an allocation site. */
-  private final SelectedObjects selected;
+  /**
+   * Whether the program has ever suspended checking, which ends all shortcuts. The hooks read it
+   * without a fence, so a thread sees it at the latest when it synchronizes with the caller.
+   */
+  private boolean hasSuspended;
 
-  /** Whether the program has ever set a mode. */
-  private volatile boolean hasModes;
+  /** Whether the program has ever disabled checking. */
+  private volatile boolean hasDisabled;
 
   /** How accesses are checked where neither thread nor object say otherwise. */
   private volatile Mode mode = Mode.ON;
@@ -70,11 +73,9 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   }
 
   private MultiRaceDetector(Granularity granularity, MultiRaceSettings settings) {
-    this.granularity = granularity;
     this.settings = settings;
-    this.dependsOnType = settings.dependsOnType();
-    this.finest = granularity.isFinest() && !dependsOnType;
-    this.selected = settings.allocationSelectors().isEmpty() ? null : new SelectedObjects();
+    this.choice = new UnitChoice(granularity, settings);
+    this.finest = choice.isFinest();
   }
 
   /** Returns the allocation sites that the settings name. The index of each is its bit. */
@@ -82,30 +83,25 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
     return settings.allocationSelectors();
   }
 
-  /** Returns the receiver of the allocations at those sites, or null if there are none. */
+  /** Returns the receiver of allocations, or null if every unit is one location. */
   public AllocationListener allocationListener() {
-    return selected;
+    return finest ? null : choice;
   }
 
-  /** Returns the granularity of the object or array that a side belongs to. */
-  Granularity granularityOf(Object side) {
-    if (!dependsOnType) {
-      return granularity;
-    }
-    Object object = side instanceof TableShadow shadow ? shadow.get() : SideAccess.owner(side);
-    if (object == null) {
-      return granularity;
-    }
-    int selectors = selected == null ? 0 : selected.selectorsOf(object);
-    return settings.granularityOf(object.getClass().getTypeName(), selectors);
+  @Override
+  public boolean has(Capability c) {
+    return c == Capability.WHOLE_ARRAYS ? settings.keepsArraysWhole() : super.has(c);
   }
 
-  /**
-   * Only the first access in a time frame counts, unless the program suspends or disables checking.
-   */
+  /** Only the first access in a time frame counts, unless the program suspends checking. */
   @Override
   public boolean ignoresRepeatedRanges() {
-    return !hasModes;
+    return !hasSuspended;
+  }
+
+  @Override
+  public boolean recordsEveryAccess() {
+    return !hasDisabled;
   }
 
   @Override
@@ -122,7 +118,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
 
   /** Sets how accesses of all threads are checked. */
   public void everywhere(Mode to) {
-    hasModes = true;
+    onMode(to);
     mode = to == null ? Mode.ON : to;
   }
 
@@ -131,18 +127,26 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
    * thread.
    */
   public void inThread(ThreadState t, Mode to) {
-    hasModes = true;
+    onMode(to);
     MultiRaceThread.of(t).mode = to;
   }
 
   /** Sets how accesses by a thread to an object or array are checked; called by that thread. */
   public void ofObject(ThreadState t, Object object, Mode to) {
-    hasModes = true;
+    onMode(to);
     MultiRaceThread me = MultiRaceThread.of(t);
     if (me.objectModes == null) {
       me.objectModes = new ObjectModes();
     }
     me.objectModes.set(object, to);
+  }
+
+  private void onMode(Mode to) {
+    if (to == Mode.SUSPENDED) {
+      hasSuspended = true;
+    } else if (to == Mode.DISABLED) {
+      hasDisabled = true;
+    }
   }
 
   /** The narrowest mode that is set: of the object, of the thread, of all. */
@@ -208,23 +212,37 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
     MultiRaceThread.of(t).hasEnded = true;
   }
 
-  // ---- accesses --------------------------------------------------------------------------------
+  // ---- repeated accesses -----------------------------------------------------------------------
+
+  @Override
+  @ForceInline
+  public boolean isRedundantRead(ThreadState t, long written, long read) {
+    return Seats.hasRead(t, written, read) && !hasSuspended;
+  }
+
+  @Override
+  @ForceInline
+  public boolean isRedundantWrite(ThreadState t, long written) {
+    return Seats.hasWritten(t, written) && !hasSuspended;
+  }
 
   @Override
   public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
-    MultiRaceVarState v = recorded(shadow, location);
-    return v != null && v.covers(t, false);
+    return repeats(t, shadow, location, false);
   }
 
   @Override
   public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
-    MultiRaceVarState v = recorded(shadow, location);
-    return v != null && v.covers(t, true);
+    return repeats(t, shadow, location, true);
   }
 
-  /** Returns a location's own state, or null if it has none or a mode may apply to it. */
-  private MultiRaceVarState recorded(TableShadow shadow, int location) {
-    return finest && !hasModes ? (MultiRaceVarState) shadow.state(location) : null;
+  @ForceInline
+  private boolean repeats(ThreadState t, TableShadow shadow, int location, boolean write) {
+    boolean isCovered =
+        finest
+            ? shadow.state(location) instanceof MultiRaceVarState v && v.covers(t, write)
+            : shadow.side() instanceof MultiRaceUnits units && units.covers(t, location, write);
+    return isCovered && !hasSuspended;
   }
 
   @Override
@@ -232,8 +250,60 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   public boolean isRedundantField(ThreadState t, Object target, long slot, boolean write) {
     return VarState.find(target, slot) instanceof MultiRaceVarState v
         && v.covers(t, write)
-        && !hasModes;
+        && !hasSuspended;
   }
+
+  @Override
+  public boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    MultiRaceUnits units = MultiRaceUnits.find(target, site);
+    if (hasSuspended || units == null || !units.covers(t, Slot.ordinal(slot), write)) {
+      return false;
+    }
+    cache(t, units, target, slot, target, write);
+    return true;
+  }
+
+  /** Skips the units that the thread has accessed in this way, and caches them as one range. */
+  @Override
+  public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
+    int next = from;
+    while (next < to && repeats(t, shadow, next, write)) {
+      next = unitEnd(shadow, next);
+    }
+    if (next > from) {
+      CheckedRanges.add(t, shadow, unitStart(shadow, from), next, write);
+    }
+    return Math.min(next, to);
+  }
+
+  @Override
+  public int unitStart(TableShadow shadow, int index) {
+    return shadow.side() instanceof MultiRaceUnits units ? units.startOf(index) : index;
+  }
+
+  @Override
+  public int unitEnd(TableShadow shadow, int index) {
+    return shadow.side() instanceof MultiRaceUnits units
+        ? units.endOf(index, shadow.length())
+        : index + 1;
+  }
+
+  /** Lets instrumented code recognize further accesses to a unit in this time frame. */
+  private static void cache(
+      ThreadState t, MultiRaceUnits units, Object base, long slot, Object side, boolean write) {
+    if (!(side instanceof TableShadow shadow)) {
+      if (units.isWhole()) {
+        Seats.take(t, base, slot, write);
+      }
+    } else if (shadow.holds() == TableShadow.Holds.ELEMENTS) {
+      int index = Slot.ordinal(slot);
+      CheckedRanges.add(
+          t, shadow, units.startOf(index), units.endOf(index, shadow.length()), write);
+    }
+  }
+
+  // ---- first accesses --------------------------------------------------------------------------
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
@@ -249,6 +319,9 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
       ThreadState t, Object base, long slot, Object side, int site, boolean write) {
     MultiRaceThread me = MultiRaceThread.of(t);
     Mode how = mode(me, side);
+    if (how == Mode.DISABLED) {
+      return false;
+    }
     if (finest && how == Mode.ON && VarState.find(base, slot) == null) {
       MultiRaceVarState made = new MultiRaceVarState(); // Unpublished, so it needs no lock.
       step(t, me, made, write);
@@ -259,12 +332,24 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
         return false;
       }
     }
-    MultiRaceVarState v = location(base, slot, side, site);
-    if (how == Mode.DISABLED
-        || (how == Mode.ON && me.suspendedEpoch != t.epoch && v.covers(t, write))) {
-      return false;
+    MultiRaceUnits units = finest ? null : choice.unitsOf(side, site);
+    MultiRaceVarState v =
+        finest ? MultiRaceVarState.of(base, slot) : units.unitOf(Slot.ordinal(slot));
+    boolean isRepeated = how == Mode.ON && me.suspendedEpoch != t.epoch && v.covers(t, write);
+    boolean race = !isRepeated && access(t, me, v, site, write, how);
+    if (units != null) {
+      cache(t, units, base, slot, side, write);
     }
-    return access(t, me, v, site, write, how);
+    if (race && v.coarse) {
+      advise(t, units.splittingSetting(side));
+    }
+    return race;
+  }
+
+  private static void advise(ThreadState t, String setting) {
+    if (setting != null) {
+      t.prior.accuracy += "; to split the unit, append :" + setting + " to the detector";
+    }
   }
 
   /** Looks at the writes before, where LockSet's candidate set is empty; remembers nothing. */
@@ -285,7 +370,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   private MultiRaceVarState location(Object base, long slot, Object side, int site) {
     return finest
         ? MultiRaceVarState.of(base, slot)
-        : MultiRaceUnits.of(side, site, Slot.ordinal(slot), this);
+        : choice.unitsOf(side, site).unitOf(Slot.ordinal(slot));
   }
 
   /** The first read or first write of a location in a time frame, or any while suspended. */

@@ -62,16 +62,6 @@ public record MultiRaceSettings(boolean reportsAll, List<String> granularities) 
     return at >= 0 && setting.startsWith(AllocationSelector.PREFIX, at + 1);
   }
 
-  /** Returns true if some setting names a type or an allocation site. */
-  boolean dependsOnType() {
-    for (String setting : granularities) {
-      if (setting.indexOf('@') >= 0) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /**
    * Returns the granularity for an object. A later setting overrides an earlier one.
    *
@@ -94,10 +84,46 @@ public record MultiRaceSettings(boolean reportsAll, List<String> granularities) 
     return Granularity.of(chosen.toArray(new String[0]));
   }
 
-  /** Case is ignored, because the whole selection is. */
+  /** Case is ignored, because the whole selection is. A dot may stand for a nested class's $. */
   static boolean isNamed(String type, String name) {
-    return type.regionMatches(true, 0, name, 0, name.length())
+    return (type.regionMatches(true, 0, name, 0, name.length())
+            || withoutDollars(type).regionMatches(true, 0, name, 0, name.length()))
         && (type.length() == name.length() || type.charAt(name.length()) == '.');
+  }
+
+  /** Returns a binary name with dots before its nested classes, which a shell leaves alone. */
+  static String withoutDollars(String name) {
+    if (name.indexOf('$') < 0) {
+      return name;
+    }
+    char[] text = name.toCharArray();
+    for (int i = 1; i < text.length - 1; i++) {
+      if (text[i] == '$' && text[i - 1] != '.' && text[i + 1] != '.') {
+        text[i] = '.';
+      }
+    }
+    return new String(text);
+  }
+
+  /** Returns true if no setting splits an array that another one makes a single unit. */
+  boolean keepsArraysWhole() {
+    for (String setting : granularities) {
+      if (setting.startsWith("array=") && !withoutType(setting).equals("array=whole")) {
+        return false;
+      }
+    }
+    return granularities.contains("array=whole");
+  }
+
+  /** Returns true if some setting names a class, a package or an array type. */
+  boolean namesType() {
+    for (String setting : granularities) {
+      int at = setting.indexOf('@');
+      if (at >= 0 && !namesSite(setting, at)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String withoutType(String setting) {

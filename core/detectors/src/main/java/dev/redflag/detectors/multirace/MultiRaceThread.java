@@ -33,11 +33,17 @@ final class MultiRaceThread {
   /** Sides of the objects that this thread checks otherwise, and how; null where there are none. */
   ObjectModes objectModes;
 
-  /** The class that a selected allocation site is about to construct, or null. */
+  /** The class that an allocation site is about to construct, or null. */
   String announcedClass;
+
+  /** The text that names that site in a setting. */
+  String announcedSite;
 
   /** The selectors that match that site. */
   int announcedSelectors;
+
+  /** How often both {@link Seats} of an object were taken when the thread needed one. */
+  int seatConflicts;
 
   static MultiRaceThread of(ThreadState t) {
     MultiRaceThread mark = (MultiRaceThread) t.detectorState;

@@ -17,25 +17,40 @@ import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Inserts the calls of {@code AllocationSiteHook} at selected allocation sites and in all
- * constructors. It adds only straight-line code, so frames stay valid.
+ * Inserts the calls of {@code AllocationSiteHook} at allocation sites and in all constructors. It
+ * adds only straight-line code, so frames stay valid.
  */
 @NullMarked
 public final class AllocationSiteWeaver {
   private static final String HOOK = "java/redflag/AllocationSiteHook";
   private static final String CONSTRUCTOR = "<init>";
 
+  /** A longer method, such as a table's initializer, reports only its selected sites. */
+  private static final int MAX_INSTRUCTIONS = 3_000;
+
+  /** An allocation site: the text that names it in a setting, and the selectors that match it. */
+  private record Site(String name, int selectors) {
+    boolean isReported() {
+      return !name.isEmpty();
+    }
+  }
+
+  private static final Site UNREPORTED = new Site("", 0);
+
   /** Selects allocation sites. */
   public interface Selectors {
     /** Returns one bit for each selector that matches an allocation, or 0 if none does. */
     int at(String className, String method, int line);
+
+    /** Returns the text that selects an allocation in a setting. */
+    String nameOf(String className, String method, int line);
   }
 
   private final MethodCode code;
   private final Selectors selectors;
 
-  /** The selectors of each {@code new} whose constructor call is still to come. */
-  private final Deque<Integer> unconstructed = new ArrayDeque<>();
+  /** The site of each {@code new} whose constructor call is still to come. */
+  private final Deque<Site> unconstructed = new ArrayDeque<>();
 
   /** Whether this is a constructor whose local variable 0 still holds {@code this}. */
   private boolean holdsThis;
@@ -68,7 +83,7 @@ public final class AllocationSiteWeaver {
         reportArray(insn, array.dims);
       } else if (opcode == Opcodes.NEW) {
         // The fields of JDK objects are not grouped into units.
-        unconstructed.push(((TypeInsnNode) insn).desc.startsWith("java/") ? 0 : selectorsHere());
+        unconstructed.push(((TypeInsnNode) insn).desc.startsWith("java/") ? UNREPORTED : site());
       } else if (insn instanceof MethodInsnNode call && call.name.equals(CONSTRUCTOR)) {
         reportConstructor(call);
       }
@@ -76,14 +91,15 @@ public final class AllocationSiteWeaver {
   }
 
   private void reportConstructor(MethodInsnNode call) {
-    Integer selected = unconstructed.poll();
-    if (selected != null && selected != 0) {
+    Site site = unconstructed.poll();
+    if (site != null && site.isReported()) {
       code.before(
           call,
           new LdcInsnNode(call.owner.replace('/', '.')),
-          new LdcInsnNode(selected),
-          hook("constructing", "(Ljava/lang/String;I)V"));
-    } else if (selected == null && holdsThis && isOwnOrSuperclass(call.owner)) {
+          new LdcInsnNode(site.name),
+          new LdcInsnNode(site.selectors),
+          hook("constructing", "(Ljava/lang/String;Ljava/lang/String;I)V"));
+    } else if (site == null && holdsThis && isOwnOrSuperclass(call.owner)) {
       code.after(
           call, new VarInsnNode(Opcodes.ALOAD, 0), hook("initialized", "(Ljava/lang/Object;)V"));
     }
@@ -94,19 +110,23 @@ public final class AllocationSiteWeaver {
   }
 
   private void reportArray(AbstractInsnNode allocation, int dimensions) {
-    int selected = selectorsHere();
-    if (selected != 0) {
+    Site site = site();
+    if (site.isReported()) {
       code.after(
           allocation,
           new InsnNode(Opcodes.DUP), // array array
           new LdcInsnNode(dimensions),
-          new LdcInsnNode(selected),
-          hook("arrayCreated", "(Ljava/lang/Object;II)V")); // array
+          new LdcInsnNode(site.name),
+          new LdcInsnNode(site.selectors),
+          hook("arrayCreated", "(Ljava/lang/Object;ILjava/lang/String;I)V")); // array
     }
   }
 
-  private int selectorsHere() {
-    return selectors.at(code.className(), code.method.name, line);
+  private Site site() {
+    int selected = selectors.at(code.className(), code.method.name, line);
+    return (selected == 0 && code.original.length > MAX_INSTRUCTIONS)
+        ? UNREPORTED
+        : new Site(selectors.nameOf(code.className(), code.method.name, line), selected);
   }
 
   private static AbstractInsnNode hook(String name, String descriptor) {

@@ -1,5 +1,2 @@
-/**
- * A second pass over instrumented classes, which reports the allocations at selected sites. It runs
- * only if a setting names such a site.
- */
+/** Reports the program's allocations to MultiRace, if its units are larger than one variable. */
 package dev.redflag.instrument.allocation;

@@ -8,8 +8,10 @@ import java.util.Set;
  * Which work is left out that no run can need; see docs/internals/decisions.md.
  *
  * @param optimizations those that are on
+ * @param wholeArrays whether the detector treats every array as one location, so that the check of
+ *     one element can stand for that of another
  */
-public record Pruning(Set<Optimization> optimizations) {
+public record Pruning(Set<Optimization> optimizations, boolean wholeArrays) {
   /** All such work is left out. */
   public static final Pruning ON = new Pruning(Set.of(Optimization.values()));
 
@@ -26,6 +28,11 @@ public record Pruning(Set<Optimization> optimizations) {
     optimizations = Collections.unmodifiableSet(copy);
   }
 
+  /** Creates the pruning for a detector that tells the elements of an array apart. */
+  public Pruning(Set<Optimization> optimizations) {
+    this(optimizations, false);
+  }
+
   /** Whether an optimization is on. */
   public boolean has(Optimization optimization) {
     return optimizations.contains(optimization);
@@ -35,7 +42,7 @@ public record Pruning(Set<Optimization> optimizations) {
   public Pruning with(Optimization optimization) {
     Set<Optimization> more = EnumSet.of(optimization);
     more.addAll(optimizations);
-    return new Pruning(more);
+    return new Pruning(more, wholeArrays);
   }
 
   /** The same with one more turned off. */
@@ -43,6 +50,6 @@ public record Pruning(Set<Optimization> optimizations) {
     Set<Optimization> left = EnumSet.noneOf(Optimization.class);
     left.addAll(optimizations);
     left.remove(optimization);
-    return new Pruning(left);
+    return new Pruning(left, wholeArrays);
   }
 }

@@ -12,6 +12,7 @@ import dev.redflag.instrument.flow.Symbol;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -95,15 +96,39 @@ final class CountedLoops {
    */
   static List<CountedLoop> of(
       ClassContext context, MethodFacts facts, QuietCode quiet, Set<AbstractInsnNode> unchecked) {
-    if (facts.isInitializer()
-        || facts.original.length > MAX_INSTRUCTIONS
-        || !mayHave(facts.original)) {
-      return List.of();
+    List<CountedLoop> loops = new ArrayList<>();
+    if (isExamined(context, facts)) {
+      CountedLoops finder = new CountedLoops(context, facts, quiet, unchecked);
+      for (Candidate loop : finder.findQuiet()) {
+        if (loops.size() < MAX_LOOPS && finder.canDefer(loop)) {
+          loops.add(loop.toLoop());
+        }
+      }
     }
-    if (context.version() >= Opcodes.V1_6 && !facts.expanded) {
-      return List.of(); // an access in a loop has the class read again with its frames expanded
+    return loops;
+  }
+
+  /** Returns the loops to peel, for a detector that treats every array as one location. */
+  static List<PeeledLoop> toPeel(ClassContext context, MethodFacts facts, QuietCode quiet) {
+    List<PeeledLoop> loops = new ArrayList<>();
+    if (isExamined(context, facts)) {
+      CountedLoops finder = new CountedLoops(context, facts, quiet, Set.of());
+      for (Candidate loop : finder.findQuiet()) {
+        Set<AbstractInsnNode> invariant = finder.invariantAccesses(loop);
+        if (loops.size() < MAX_LOOPS && !invariant.isEmpty()) {
+          loops.add(new PeeledLoop(loop.head, loop.back, invariant));
+        }
+      }
     }
-    return new CountedLoops(context, facts, quiet, unchecked).find();
+    return loops;
+  }
+
+  private static boolean isExamined(ClassContext context, MethodFacts facts) {
+    // An access in a loop has the class read again with its frames expanded.
+    return !facts.isInitializer()
+        && facts.original.length <= MAX_INSTRUCTIONS
+        && mayHave(facts.original)
+        && (context.version() < Opcodes.V1_6 || facts.expanded);
   }
 
   /** A glance: whether a count stands right before a jump, after an array access. */
@@ -118,7 +143,7 @@ final class CountedLoops {
     return false;
   }
 
-  private List<CountedLoop> find() {
+  private List<Candidate> findQuiet() {
 
     for (int i = 0; i < code.length; i++) {
       if (JumpTargets.hasAny(code[i].getOpcode())) {
@@ -127,11 +152,11 @@ final class CountedLoops {
         }
       }
     }
-    List<CountedLoop> loops = new ArrayList<>();
-    for (int i = 0; i < code.length && loops.size() < MAX_LOOPS; i++) {
+    List<Candidate> loops = new ArrayList<>();
+    for (int i = 0; i < code.length; i++) {
       Increment count = Increment.at(code[i]);
       if (count != null && facts.indexOf(count.jump().label) < i) {
-        CountedLoop loop = loop(count);
+        Candidate loop = loop(count);
         if (loop != null) {
           loops.add(loop);
         }
@@ -141,7 +166,7 @@ final class CountedLoops {
   }
 
   /** The loop that ends with a count and a jump back; null where it is not one of ours. */
-  private CountedLoop loop(Increment count) {
+  private Candidate loop(Increment count) {
     JumpInsnNode back = count.jump();
     int head = facts.indexOf(back.label);
     int end = facts.indexOf(back);
@@ -153,13 +178,39 @@ final class CountedLoops {
       return null;
     }
     Candidate loop = new Candidate(frame, count);
-    if (!isQuiet(loop, head, end) || !followAccesses(loop, head)) {
-      return null;
+    return isQuiet(loop, head, end) ? loop : null;
+  }
+
+  /** Finds the accesses whose checks can wait for the exits, and returns true if there are any. */
+  private boolean canDefer(Candidate loop) {
+    int head = facts.indexOf(loop.head);
+    return followAccesses(loop, head)
+        && (context.version() < Opcodes.V1_6 || keepsTypes(loop, head, facts.indexOf(loop.back)));
+  }
+
+  /** Returns the accesses that every iteration makes to the same array, or to the same field. */
+  private Set<AbstractInsnNode> invariantAccesses(Candidate loop) {
+    Set<AbstractInsnNode> invariant = new HashSet<>();
+    int head = facts.indexOf(loop.head);
+    int end = facts.indexOf(loop.back);
+    int reach = head;
+    for (int i = head; i < end; i++) {
+      int opcode = code[i].getOpcode();
+      int depth =
+          opcode == Opcodes.GETFIELD
+              ? 1
+              : opcode == Opcodes.PUTFIELD ? 2 : Elements.depthOfArray(opcode);
+      OperandStack<Symbol> frame = (reach > i || depth == 0) ? null : frameOf(i);
+      boolean isStatic = opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC;
+      if ((isStatic && reach <= i) || (frame != null && stays(loop, frame.peek(depth)))) {
+        invariant.add(code[i]);
+      }
+      for (LabelNode target : JumpTargets.of(code[i])) {
+        int to = facts.indexOf(target);
+        reach = to < end ? Math.max(reach, to) : reach;
+      }
     }
-    if (framed && facts.expanded && !keepsTypes(loop, head, end)) {
-      return null;
-    }
-    return loop.toLoop();
+    return invariant;
   }
 
   /** Whether no value in a frame is uninitialized. */

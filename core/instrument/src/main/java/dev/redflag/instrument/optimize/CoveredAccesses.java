@@ -50,6 +50,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class CoveredAccesses {
   private static final int MAX_INSTRUCTIONS = 4_000;
   private static final int MAX_PLACES = Long.SIZE;
+  private static final Symbol ANY_INDEX = new Symbol(1, Symbol.CONSTANT, 0, null);
 
   /**
    * A location, as far as the code tells it.
@@ -85,6 +86,10 @@ final class CoveredAccesses {
   private final MethodFacts facts;
   private final QuietCode quiet;
   private final Set<AbstractInsnNode> excluded;
+
+  /** Whether all elements of an array are one place. */
+  private final boolean wholeArrays;
+
   private final AbstractInsnNode[] code;
   private final OperandStack<Symbol>[] frames;
   private final boolean[] joins;
@@ -112,7 +117,9 @@ final class CoveredAccesses {
       MethodFacts facts,
       QuietCode quiet,
       Set<AbstractInsnNode> excluded,
-      OperandStack<Symbol>[] frames) {
+      OperandStack<Symbol>[] frames,
+      boolean wholeArrays) {
+    this.wholeArrays = wholeArrays;
     this.context = context;
     this.facts = facts;
     this.quiet = quiet;
@@ -127,9 +134,14 @@ final class CoveredAccesses {
    * The accesses of a method that is to be woven, whose loops are known.
    *
    * @param excluded array accesses that are not checked where they occur
+   * @param wholeArrays whether the detector treats every array as one location
    */
   static Set<AbstractInsnNode> of(
-      ClassContext context, MethodFacts facts, QuietCode quiet, Set<AbstractInsnNode> excluded) {
+      ClassContext context,
+      MethodFacts facts,
+      QuietCode quiet,
+      Set<AbstractInsnNode> excluded,
+      boolean wholeArrays) {
     if (facts.isInitializer()
         || facts.original.length > MAX_INSTRUCTIONS
         || !mayHave(context, facts.original, excluded)) {
@@ -138,7 +150,7 @@ final class CoveredAccesses {
     OperandStack<Symbol>[] frames = facts.symbols();
     return frames == null
         ? Set.of()
-        : new CoveredAccesses(context, facts, quiet, excluded, frames).find();
+        : new CoveredAccesses(context, facts, quiet, excluded, frames, wholeArrays).find();
   }
 
   /** A glance: whether two instructions may access one location. */
@@ -229,7 +241,7 @@ final class CoveredAccesses {
     }
     int depth = Elements.depthOfArray(insn.getOpcode());
     Symbol holder = held(i, depth);
-    Symbol index = frame.peek(depth - 1);
+    Symbol index = wholeArrays ? ANY_INDEX : frame.peek(depth - 1);
     boolean known = index.variable() != Symbol.UNKNOWN;
     return holder == null || !known ? null : new Place(null, holder, index);
   }
@@ -431,7 +443,8 @@ final class CoveredAccesses {
     }
     if (Elements.isSureAccess(
         insn.getOpcode())) { // fails for no other that has accessed the same before
-      long same = access == null ? 0 : access.bit();
+      // With whole arrays, the same place may be another element, which may be out of bounds.
+      long same = access == null || wholeArrays ? 0 : access.bit();
       return access != null && access.write ? same : after & same;
     }
     return mayThrow(insn) ? 0 : after;

@@ -13,15 +13,17 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 /** The counted loops of a method, indexed by their accesses. Instances are immutable. */
 @NullMarked
 public final class LoopPlan {
-  static final LoopPlan NONE = new LoopPlan(List.of());
+  static final LoopPlan NONE = new LoopPlan(List.of(), List.of());
 
   private final List<CountedLoop> loops;
+  private final List<PeeledLoop> peeled;
   private final Set<AbstractInsnNode> deferred = new HashSet<>();
   private final Map<AbstractInsnNode, CountedLoop> invariantReads = new HashMap<>();
   private final Map<AbstractInsnNode, CountedLoop> progressions = new HashMap<>();
 
-  private LoopPlan(List<CountedLoop> loops) {
+  private LoopPlan(List<CountedLoop> loops, List<PeeledLoop> peeled) {
     this.loops = List.copyOf(loops);
+    this.peeled = List.copyOf(peeled);
     for (CountedLoop loop : loops) {
       for (CountedLoop.Access access : loop.accesses()) {
         deferred.add(access.insn());
@@ -36,10 +38,19 @@ public final class LoopPlan {
   }
 
   static LoopPlan of(List<CountedLoop> loops) {
-    return loops.isEmpty() ? NONE : new LoopPlan(loops);
+    return loops.isEmpty() ? NONE : new LoopPlan(loops, List.of());
   }
 
-  /** Returns the loops in code order. */
+  static LoopPlan peeling(List<PeeledLoop> loops) {
+    return loops.isEmpty() ? NONE : new LoopPlan(List.of(), loops);
+  }
+
+  /** Returns the loops whose first iteration is peeled off. */
+  public List<PeeledLoop> peeled() {
+    return peeled;
+  }
+
+  /** Returns the loops that defer checks, in code order. */
   public List<CountedLoop> all() {
     return loops;
   }

@@ -50,13 +50,14 @@ public final class Optimizer implements MethodPlanner {
     Set<AbstractInsnNode> handled = union(nonEscaping, facts.probes);
     LoopPlan loops =
         pruning.has(Optimization.COUNTED_LOOPS) && !compact
-            ? LoopPlan.of(CountedLoops.of(context, facts, synchronizationFree, handled))
+            ? planLoops(facts, handled)
             : LoopPlan.NONE;
 
     handled = union(handled, loops.deferredAccesses());
     Set<AbstractInsnNode> redundant =
         pruning.has(Optimization.COVERED_ACCESSES) && !selective && mayBeHot(facts)
-            ? CoveredAccesses.of(context, facts, synchronizationFree, handled)
+            ? CoveredAccesses.of(
+                context, facts, synchronizationFree, handled, pruning.wholeArrays())
             : Set.of();
 
     CachedValues cached = CachedValues.NONE;
@@ -75,6 +76,12 @@ public final class Optimizer implements MethodPlanner {
     }
     return new MethodPlan(
         AccessShapes.of(facts.method), nonEscaping, redundant, loops, cached, needsExpandedFrames);
+  }
+
+  private LoopPlan planLoops(MethodFacts facts, Set<AbstractInsnNode> unchecked) {
+    return pruning.wholeArrays()
+        ? LoopPlan.peeling(CountedLoops.toPeel(context, facts, synchronizationFree))
+        : LoopPlan.of(CountedLoops.of(context, facts, synchronizationFree, unchecked));
   }
 
   /** Most hot code is in loops, or in short methods that the JIT compiler inlines into loops. */

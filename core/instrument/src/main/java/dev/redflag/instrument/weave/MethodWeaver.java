@@ -51,13 +51,19 @@ final class MethodWeaver {
     body.locals.allocate(body.facts, body.plan);
     ExitWeaver exits = new ExitWeaver(body);
     stamps.weave();
+    LoopPeeler peeler = new LoopPeeler(body.method, body.plan.loops().peeled());
     for (int i = 0; i < original.length; i++) {
       AbstractInsnNode insn = original[i];
       if (insn instanceof LineNumberNode number) {
         body.moveToLine(number.line);
       } else if (mayHaveHook(insn.getOpcode()) && (replaced == null || !replaced.get(i))) {
         body.moveTo(insn, indices == null ? -1 : indices[i]);
+        AbstractInsnNode previous = insn.getPrevious();
+        AbstractInsnNode next = insn.getNext();
         weaveInstruction(insn);
+        if (peeler.isInvariant(insn)) {
+          peeler.omitHooks(previous, insn, next);
+        }
       }
     }
     body.moveToEntry();
@@ -80,6 +86,7 @@ final class MethodWeaver {
     if (hooks != null) {
       hooks.insertInner(body.method, original, placeholders);
     }
+    peeler.peel();
     return body.code.size() != original.length;
   }
 

@@ -18,7 +18,7 @@ public final class CoarseWarnings {
   public static @Nullable String earlierLocation(Finding finding) {
     String accuracy = finding.accuracy();
     if (accuracy == null
-        || !(accuracy.startsWith("object level") || accuracy.endsWith("of one unit"))) {
+        || !(accuracy.startsWith("object level") || accuracy.contains("of one unit"))) {
       return null;
     }
     return switch (finding.kind()) {

@@ -3,16 +3,17 @@ package dev.redflag.runtime.detector;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Receives the allocations at selected sites. The parameter {@code selectors} has one bit for each
- * selector that matches the site. All methods run in the allocating thread.
+ * Receives the program's allocations, in the allocating thread. The parameter {@code site} is the
+ * text by which a setting can name the allocation site, and {@code selectors} has one bit for each
+ * setting that does.
  */
 @NullMarked
 public interface AllocationListener {
-  /** A selected site has created an array. */
-  void arrayCreated(Object array, int selectors);
+  /** A site has created an array. */
+  void arrayCreated(Object array, String site, int selectors);
 
-  /** A selected site is about to call a constructor of the class with this binary name. */
-  void constructing(String className, int selectors);
+  /** A site is about to call a constructor of the class with this binary name. */
+  void constructing(String className, String site, int selectors);
 
   /** A constructor has called its superclass's constructor, wherever the object was allocated. */
   void initialized(Object object);

@@ -36,6 +36,9 @@ public enum Capability {
 
   /** A location whose two words are zero has no history, so a lone thread may skip it. */
   LONE_THREAD,
+
+  /** Every array is one location, so an access to one element stands for those to the others. */
+  WHOLE_ARRAYS,
   /**
    * Restoring a thread's earlier clock undoes an acquire. The JDK model uses this for internal
    * locks that order just one access.

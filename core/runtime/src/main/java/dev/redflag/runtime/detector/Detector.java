@@ -120,6 +120,11 @@ public abstract class Detector implements ThreadObserver {
     return false;
   }
 
+  /** Returns false if the program may have made the detector drop an access that it was passed. */
+  public boolean recordsEveryAccess() {
+    return true;
+  }
+
   /** After a thread acquired. Called for the outermost acquire of a lock only. */
   public void acquire(ThreadState t, SyncObject object, EdgeKind kind) {}
 

@@ -92,7 +92,7 @@ public final class AccessChecks {
 
   /** Returns whether an access that has just been checked may be skipped if it is repeated. */
   static boolean isRecorded(ThreadState t, int site) {
-    return t.heldReads == null && !ExcusedSites.contains(site);
+    return t.heldReads == null && !ExcusedSites.contains(site) && DETECTOR.recordsEveryAccess();
   }
 
   /** Checks an access to a location of a table shadow. Returns whether it races. */
@@ -101,7 +101,8 @@ public final class AccessChecks {
       return false;
     }
     boolean race = check(t, shadow.base(location), TableShadow.slot(location), shadow, site, write);
-    if (race && !shadow.hasRaced) {
+    // Other detectors report no repeated access, so their checked ranges outlast a race.
+    if (EPOCHS && race && !shadow.hasRaced) {
       CheckedRanges.noteRace(shadow);
     }
     if (race && write) {

@@ -21,15 +21,15 @@ public final class AllocationSiteHooks {
   }
 
   /** Runs after an instruction that creates an array with this many dimensions. */
-  public static void arrayCreated(Object array, int dimensions, int selectors) {
+  public static void arrayCreated(Object array, int dimensions, String site, int selectors) {
     AllocationListener to = listener;
     try {
       if (to != null) {
-        to.arrayCreated(array, selectors);
+        to.arrayCreated(array, site, selectors);
       }
       if (dimensions > 1) {
         for (Object inner : (Object[]) array) {
-          arrayCreated(inner, dimensions - 1, selectors);
+          arrayCreated(inner, dimensions - 1, site, selectors);
         }
       }
     } catch (Throwable error) {
@@ -38,11 +38,11 @@ public final class AllocationSiteHooks {
   }
 
   /** Runs before the constructor call of a {@code new} expression. */
-  public static void constructing(String className, int selectors) {
+  public static void constructing(String className, String site, int selectors) {
     AllocationListener to = listener;
     try {
       if (to != null) {
-        to.constructing(className, selectors);
+        to.constructing(className, site, selectors);
       }
     } catch (Throwable error) {
       Faults.caught("allocation", error);

@@ -160,7 +160,7 @@ public final class ElementHooks {
     if (!within || t.inRuntime) {
       return;
     }
-    if (AccessChecks.skipsRepetitions() && shadow.hasRaced) {
+    if (AccessChecks.EPOCHS && shadow.hasRaced) {
       checkRaced(array, shadow, index, t, site, moment);
     } else {
       checkAndReport(array, shadow, index, t, site, moment);

@@ -50,6 +50,16 @@ public final class CheckedRanges {
     /** Returns whether a write of an element changes nothing and finds no race. */
     boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location);
 
+    /** Returns the first of the elements that the detector treats as one with this one. */
+    default int unitStart(TableShadow shadow, int index) {
+      return index;
+    }
+
+    /** Returns the index after the elements that the detector treats as one with this one. */
+    default int unitEnd(TableShadow shadow, int index) {
+      return index + 1;
+    }
+
     /** Returns whether an access to an element changes nothing and finds no race. */
     @ForceInline
     default boolean isRedundantAccess(
@@ -101,14 +111,14 @@ public final class CheckedRanges {
       return;
     }
     long known = range(t, shadow.hash(), write);
-    int from = index;
-    int to = index + 1;
+    int from = rules.unitStart(shadow, index);
+    int to = rules.unitEnd(shadow, index);
     int steps = 0;
     for (; from > 0; steps++) {
       if (from == end(known)) {
         from = start(known);
       } else if (rules.isRedundantAccess(t, shadow, from - 1, write)) {
-        from--;
+        from = rules.unitStart(shadow, from - 1);
       } else {
         break;
       }
@@ -117,7 +127,7 @@ public final class CheckedRanges {
       if (to == start(known)) {
         to = end(known);
       } else if (rules.isRedundantAccess(t, shadow, to, write)) {
-        to++;
+        to = rules.unitEnd(shadow, to);
       } else {
         break;
       }

@@ -8,15 +8,16 @@ import dev.redflag.detectors.multirace.AllocationSelector;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
 import dev.redflag.instrument.allocation.AllocationSiteWeaver;
 import dev.redflag.instrument.pipeline.ReceivedClass;
+import dev.redflag.runtime.detector.AllocationListener;
 import dev.redflag.runtime.hook.AllocationSiteHooks;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Instruments the allocation sites that MultiRace's settings name. */
+/** Instruments allocation sites, which MultiRace's settings and warnings name. */
 @NullMarked
-final class AllocationSiteFeature implements Feature {
+final class AllocationSiteFeature implements Feature, AllocationSiteWeaver.Selectors {
   private final List<AllocationSelector> selectors;
 
   /** One bit for each selector that has matched an allocation. */
@@ -26,12 +27,13 @@ final class AllocationSiteFeature implements Feature {
     this.selectors = selectors;
   }
 
-  /** Returns the feature, or null if no setting of the detector names an allocation site. */
+  /** Returns the feature, or null if every unit of the detector is one variable. */
   static @Nullable Feature of(MultiRaceDetector detector) {
-    if (detector.allocationSelectors().isEmpty()) {
+    AllocationListener listener = detector.allocationListener();
+    if (listener == null) {
       return null;
     }
-    AllocationSiteHooks.install(detector.allocationListener());
+    AllocationSiteHooks.install(listener);
     AllocationSiteFeature feature = new AllocationSiteFeature(detector.allocationSelectors());
     JvmEnd.beforeReport(feature::reportUnused);
     return feature;
@@ -39,11 +41,14 @@ final class AllocationSiteFeature implements Feature {
 
   @Override
   public void requestHooks(Definition definition, ReceivedClass received) {
-    AllocationSiteWeaver.weave(received, this::selectorsAt);
+    AllocationSiteWeaver.weave(received, this);
   }
 
   @Override
   public void reportFailure(String className, Throwable error) {
+    if (selectors.isEmpty()) {
+      return; // A warning on an object of this class names its type instead of its site.
+    }
     RunNotices.add(
         Notice.Kind.WARNING,
         "the settings with '@new=' do not apply to "
@@ -53,7 +58,13 @@ final class AllocationSiteFeature implements Feature {
             + ".");
   }
 
-  private int selectorsAt(String className, String method, int line) {
+  @Override
+  public String nameOf(String className, String method, int line) {
+    return AllocationSelector.textOf(className, method, line);
+  }
+
+  @Override
+  public int at(String className, String method, int line) {
     int matching = 0;
     for (int i = 0; i < selectors.size(); i++) {
       if (selectors.get(i).matches(className, method, line)) {

@@ -42,6 +42,7 @@ import dev.redflag.instrument.config.CallTables;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.config.Optimization;
+import dev.redflag.instrument.config.Pruning;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.jdk.IndirectEffects;
 import dev.redflag.instrument.jdk.JdkArrays;
@@ -234,10 +235,11 @@ record Weaving(
 
   private Instrumenter instrumenter(
       Scope scope, Coverage coverage, CallTables tables, @Nullable ClassCache cache) {
+    Pruning pruning =
+        new Pruning(
+            options.pruning().optimizations(), Detectors.installed().has(Capability.WHOLE_ARRAYS));
     Instrumenter instrumenter =
-        new Instrumenter(scope, layout, coverage, tables, options.pruning())
-            .noting(annotated)
-            .caching(cache);
+        new Instrumenter(scope, layout, coverage, tables, pruning).noting(annotated).caching(cache);
     return options.fast() == null ? instrumenter : instrumenter.forFastMode();
   }
 }

@@ -8,14 +8,23 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** MultiRace (PPoPP 2003): the sweeps over the number of threads and over the granularity. */
 final class MultiRacePaper {
   private static final List<String> THREADS = List.of("1", "2", "4", "8", "16", "32", "64");
 
-  /** The granularity of the paper's sweep over threads. */
-  private static final DetectorSpec COARSE =
-      new DetectorSpec("multirace:objects:array=whole", List.of());
+  /** In the paper, an object is never divided. */
+  private static final String BLOCKS = "multirace:objects:array=";
+
+  static final String GRANULARITIES =
+      Stream.of("1", "4", "16", "64", "256", "whole")
+          .map(elements -> BLOCKS + elements)
+          .collect(Collectors.joining(","));
+
+  /** The paper's default units, which its sweep over threads uses. */
+  private static final DetectorSpec COARSE = new DetectorSpec(BLOCKS + "whole", List.of());
 
   private final Experiment e;
 
@@ -44,8 +53,8 @@ final class MultiRacePaper {
       String name, List<String> steps, Function<String, ToDoubleFunction<String>> figures)
       throws IOException {
     boolean isCount = name.equals("races");
-    String xTitle = name.equals("threads") ? name : "elements per variable";
-    List<String> labels = steps.stream().map(step -> step.replace("multirace:array=", "")).toList();
+    String xTitle = name.equals("threads") ? name : "array elements per unit";
+    List<String> labels = steps.stream().map(step -> step.replace(BLOCKS, "")).toList();
     Table table = e.table("multirace-" + name);
     Plot plot =
         e.plot("multirace-" + name, xTitle, labels, isCount ? "racy variables" : "slowdown");

@@ -18,10 +18,9 @@ public enum Paper {
       "--quick --warm-up 2500 --warm-up-real 7000 --measure 2000 hedc jbb tsp h2 luindex",
       "hedc tsp"),
   MULTIRACE(
-      "--detectors multirace:array=1,multirace:array=4,multirace:array=16,multirace:array=64,"
-          + "multirace:array=256,multirace:array=whole --warm-up 300",
-      "--quick --measure 300 crypt lufact moldyn sor",
-      "sor"),
+      "--detectors " + MultiRacePaper.GRANULARITIES,
+      "--quick --warm-up 3000 --measure 1000 crypt lufact moldyn series sor sparse",
+      "--warm-up 300 --measure 300 sor"),
   DATACOLLIDER(
       "--detectors " + DataColliderPaper.BOTH_CHOICES,
       "--quick --warm-up 3000 --warm-up-real 12000 --measure 7000 jbb tsp h2",
