@@ -7,17 +7,12 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.AllocationListener;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Counters;
-import dev.redflag.runtime.detector.FastPath;
-import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
-import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
-import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.List;
-import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * MultiRace (Pozniansky and Schuster): DJIT+ and a refined LockSet at once. Of the accesses to a
@@ -32,7 +27,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * <p>Misses what races while a location is thought to be initialized, or thought to be cleaned by a
  * barrier, unless the setting {@code all} is given.
  */
-public final class MultiRaceDetector extends HappensBeforeDetector implements FastPath {
+public final class MultiRaceDetector extends RepeatedAccesses {
   /** The level of a violation between whose accesses no time frame lies. */
   private static final int ORDERED = 1;
 
@@ -41,19 +36,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
 
   private final MultiRaceSettings settings;
 
-  /** Whether every unit is one location. */
-  private final boolean finest;
-
   private final UnitChoice choice;
-
-  /**
-   * Whether the program has ever suspended checking, which ends all shortcuts. The hooks read it
-   * without a fence, so a thread sees it at the latest when it synchronizes with the caller.
-   */
-  private boolean hasSuspended;
-
-  /** Whether the program has ever disabled checking. */
-  private volatile boolean hasDisabled;
 
   /** How accesses are checked where neither thread nor object say otherwise. */
   private volatile Mode mode = Mode.ON;
@@ -73,9 +56,13 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   }
 
   private MultiRaceDetector(Granularity granularity, MultiRaceSettings settings) {
+    this(new UnitChoice(granularity, settings), settings);
+  }
+
+  private MultiRaceDetector(UnitChoice choice, MultiRaceSettings settings) {
+    super(choice.isFinest());
     this.settings = settings;
-    this.choice = new UnitChoice(granularity, settings);
-    this.finest = choice.isFinest();
+    this.choice = choice;
   }
 
   /** Returns the allocation sites that the settings name. The index of each is its bit. */
@@ -91,17 +78,6 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
   @Override
   public boolean has(Capability c) {
     return c == Capability.WHOLE_ARRAYS ? settings.keepsArraysWhole() : super.has(c);
-  }
-
-  /** Only the first access in a time frame counts, unless the program suspends checking. */
-  @Override
-  public boolean ignoresRepeatedRanges() {
-    return !hasSuspended;
-  }
-
-  @Override
-  public boolean recordsEveryAccess() {
-    return !hasDisabled;
   }
 
   @Override
@@ -139,14 +115,6 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
       me.objectModes = new ObjectModes();
     }
     me.objectModes.set(object, to);
-  }
-
-  private void onMode(Mode to) {
-    if (to == Mode.SUSPENDED) {
-      hasSuspended = true;
-    } else if (to == Mode.DISABLED) {
-      hasDisabled = true;
-    }
   }
 
   /** The narrowest mode that is set: of the object, of the thread, of all. */
@@ -212,98 +180,7 @@ public final class MultiRaceDetector extends HappensBeforeDetector implements Fa
     MultiRaceThread.of(t).hasEnded = true;
   }
 
-  // ---- repeated accesses -----------------------------------------------------------------------
-
-  @Override
-  @ForceInline
-  public boolean isRedundantRead(ThreadState t, long written, long read) {
-    return Seats.hasRead(t, written, read) && !hasSuspended;
-  }
-
-  @Override
-  @ForceInline
-  public boolean isRedundantWrite(ThreadState t, long written) {
-    return Seats.hasWritten(t, written) && !hasSuspended;
-  }
-
-  @Override
-  public boolean isRedundantRead(ThreadState t, TableShadow shadow, int location) {
-    return repeats(t, shadow, location, false);
-  }
-
-  @Override
-  public boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location) {
-    return repeats(t, shadow, location, true);
-  }
-
-  @ForceInline
-  private boolean repeats(ThreadState t, TableShadow shadow, int location, boolean write) {
-    boolean isCovered =
-        finest
-            ? shadow.state(location) instanceof MultiRaceVarState v && v.covers(t, write)
-            : shadow.side() instanceof MultiRaceUnits units && units.covers(t, location, write);
-    return isCovered && !hasSuspended;
-  }
-
-  @Override
-  @ForceInline
-  public boolean isRedundantField(ThreadState t, Object target, long slot, boolean write) {
-    return VarState.find(target, slot) instanceof MultiRaceVarState v
-        && v.covers(t, write)
-        && !hasSuspended;
-  }
-
-  @Override
-  public boolean tryRecordOwnField(
-      ThreadState t, Object target, long slot, int site, boolean write) {
-    MultiRaceUnits units = MultiRaceUnits.find(target, site);
-    if (hasSuspended || units == null || !units.covers(t, Slot.ordinal(slot), write)) {
-      return false;
-    }
-    cache(t, units, target, slot, target, write);
-    return true;
-  }
-
-  /** Skips the units that the thread has accessed in this way, and caches them as one range. */
-  @Override
-  public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
-    int next = from;
-    while (next < to && repeats(t, shadow, next, write)) {
-      next = unitEnd(shadow, next);
-    }
-    if (next > from) {
-      CheckedRanges.add(t, shadow, unitStart(shadow, from), next, write);
-    }
-    return Math.min(next, to);
-  }
-
-  @Override
-  public int unitStart(TableShadow shadow, int index) {
-    return shadow.side() instanceof MultiRaceUnits units ? units.startOf(index) : index;
-  }
-
-  @Override
-  public int unitEnd(TableShadow shadow, int index) {
-    return shadow.side() instanceof MultiRaceUnits units
-        ? units.endOf(index, shadow.length())
-        : index + 1;
-  }
-
-  /** Lets instrumented code recognize further accesses to a unit in this time frame. */
-  private static void cache(
-      ThreadState t, MultiRaceUnits units, Object base, long slot, Object side, boolean write) {
-    if (!(side instanceof TableShadow shadow)) {
-      if (units.isWhole()) {
-        Seats.take(t, base, slot, write);
-      }
-    } else if (shadow.holds() == TableShadow.Holds.ELEMENTS) {
-      int index = Slot.ordinal(slot);
-      CheckedRanges.add(
-          t, shadow, units.startOf(index), units.endOf(index, shadow.length()), write);
-    }
-  }
-
-  // ---- first accesses --------------------------------------------------------------------------
+  // ---- accesses --------------------------------------------------------------------------------
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {

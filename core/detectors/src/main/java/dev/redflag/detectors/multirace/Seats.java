@@ -20,8 +20,8 @@ final class Seats {
   private static final long HAS_WRITTEN = Epoch.at(Epoch.NONE, 1);
 
   /**
-   * A reader without a seat takes one at every 64th try. The holder may not be running, but if it
-   * is, the two must not keep moving the cache line between their cores.
+   * A reader that has lost its seat takes one at every 64th try. The holder may not be running, but
+   * if it is, the two must not keep moving the cache line between their cores.
    */
   private static final int PATIENCE_MASK = 63;
 
@@ -37,8 +37,12 @@ final class Seats {
     return first == (t.epoch | HAS_WRITTEN);
   }
 
-  /** Seats a thread whose access is in the unit's history. */
-  static void take(ThreadState t, Object base, long slot, boolean write) {
+  /**
+   * Seats a thread whose access is in the unit's history.
+   *
+   * @param isRepeated whether the thread has lost its seat in this time frame
+   */
+  static void take(ThreadState t, Object base, long slot, boolean write, boolean isRepeated) {
     long first = Slot.writeOffset(slot);
     long second = Slot.readOffset(slot);
     if (write) {
@@ -47,12 +51,16 @@ final class Seats {
       Memory.U.putLong(base, second, t.epoch);
     } else if (isFree(t, Memory.U.getLong(base, first))) {
       Memory.U.putLong(base, first, t.epoch);
-    } else {
-      int conflicts = ++MultiRaceThread.of(t).seatConflicts;
-      if ((conflicts & PATIENCE_MASK) == 0) {
-        Memory.U.putLong(base, (t.number & 1) == 0 ? first : second, t.epoch);
-      }
+    } else if (!isRepeated || hasWaitedEnough(MultiRaceThread.of(t))) {
+      // The older reader leaves. The other one keeps its epoch, which is still a true claim.
+      Memory.U.putLong(base, first, Memory.U.getLong(base, second));
+      Memory.U.putLong(base, second, t.epoch);
     }
+  }
+
+  private static boolean hasWaitedEnough(MultiRaceThread thread) {
+    thread.seatConflicts++;
+    return (thread.seatConflicts & PATIENCE_MASK) == 0;
   }
 
   /** The time frame of a seat has ended if the thread knows of it. */
