@@ -24,7 +24,7 @@ final class Agenda {
   private static final int OTHER_CANDIDATE = 50;
 
   /** The factor by which an estimate may be too low without taking time from a later step. */
-  private static final int MARGIN = 2;
+  static final int MARGIN = 2;
 
   private record Rated(Task task, double rate) {}
 

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,27 @@ record Batch(Step step, TestClass.Launch launch, List<Task> fresh, List<Task> sp
             : (long) ((double) (freshEnd - now) * millis / (millis + later));
     Map<Task, Long> chosen = new LinkedHashMap<>();
     addFitting(fresh, now, freshEnd, now + share, chosen);
-    addFitting(spare, now, spareEnd - later, spareEnd - later, chosen);
+    Map<TestClass, Long> slackEnds =
+        step == Step.EXPLORATION ? Map.of() : slackEnds(List.copyOf(chosen.keySet()), now + share);
+    for (Task task : spare) {
+      long end = Math.min(spareEnd - later, slackEnds.getOrDefault(task.type, Long.MAX_VALUE));
+      addFitting(List.of(task), now, end, end, chosen);
+    }
     return chosen;
+  }
+
+  /**
+   * The tests of a class run together, so its spare tests delay the fresh ones of later classes.
+   * Returns by class the time until which they may do that.
+   */
+  private static Map<TestClass, Long> slackEnds(List<Task> fresh, long end) {
+    Map<TestClass, Long> ends = new HashMap<>();
+    long slackEnd = end;
+    for (int i = fresh.size() - 1; i >= 0; i--) {
+      slackEnd -= Agenda.MARGIN * fresh.get(i).millis;
+      ends.put(fresh.get(i).type, slackEnd);
+    }
+    return ends;
   }
 
   /**

@@ -78,6 +78,7 @@ final class OrdinaryRun {
     leaveOutUnproven(lines);
     leftOut.forEach(omissions::addNotRepeated);
     lines.forEach(this::describe);
+    measureStarts(lines);
   }
 
   private void addClasses(List<TestLog.Line> lines) throws IOException {
@@ -223,8 +224,19 @@ final class OrdinaryRun {
         case CONCURRENT ->
             type.concurrent.computeIfAbsent(test, key -> new HashSet<>()).addAll(line.numbers());
         case SHARING -> type.sharing.add(test);
-        case WRITER -> type.writers.add(line.value());
+        case WRITER -> type.writers.computeIfAbsent(test, key -> new TreeSet<>()).add(line.value());
         default -> {}
+      }
+    }
+  }
+
+  private void measureStarts(List<TestLog.Line> lines) {
+    Map<String, Integer> longestByJvm = new HashMap<>();
+    for (TestLog.Line line : lines) {
+      TestClass type = line.kind() == TestLog.Kind.PASSED ? classOf.get(line.subject()) : null;
+      if (type != null) {
+        int longest = longestByJvm.merge(line.jvm(), line.numbers().get(1), Math::max);
+        type.coldSetUp = Math.max(type.coldSetUp, longest);
       }
     }
   }

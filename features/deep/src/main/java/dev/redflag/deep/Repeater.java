@@ -102,15 +102,22 @@ final class Repeater {
       var unused =
           timer.scheduleAtFixedRate(
               this::showProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
-      for (int before = -1; before < countDone(); ) {
-        before = countDone();
-        for (Step step : Step.values()) {
-          runStep(step, scope, start + millis);
-        }
-      }
+      runRounds(scope, start + millis, true);
+      // A later step may never fit into the time that was left for it.
+      runRounds(scope, start + millis, false);
     } finally {
       timer.shutdownNow();
       charge(now() - start);
+    }
+  }
+
+  private void runRounds(Predicate<Task> scope, long end, boolean leavesTime)
+      throws IOException, OptionException, InterruptedException {
+    for (int before = -1; before < countDone(); ) {
+      before = countDone();
+      for (Step step : Step.values()) {
+        runStep(step, scope, end, leavesTime);
+      }
     }
   }
 
@@ -118,14 +125,14 @@ final class Repeater {
     return ledgers.values().stream().mapToInt(StepLedger::countDone).sum();
   }
 
-  private void runStep(Step step, Predicate<Task> scope, long end)
+  private void runStep(Step step, Predicate<Task> scope, long end, boolean leavesTime)
       throws IOException, OptionException, InterruptedException {
     long freshEnd;
     long spareEnd;
     List<Batch> batches;
     synchronized (this) {
-      freshEnd = end - agenda.reservedAfter(step, scope, end - now());
-      spareEnd = end - agenda.neededAfter(step, scope);
+      freshEnd = leavesTime ? end - agenda.reservedAfter(step, scope, end - now()) : end;
+      spareEnd = leavesTime ? end - agenda.neededAfter(step, scope) : end;
       batches = agenda.batches(step, scope, freshEnd - now());
     }
     long later = batches.stream().mapToLong(Batch::millis).sum();

@@ -1,11 +1,15 @@
 package dev.redflag.deep;
 
 import dev.redflag.deep.agent.MethodMarks;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Some tests of one class that one step repeats together, with what they cover and cost. */
 final class Task {
@@ -52,7 +56,7 @@ final class Task {
     return switch (step) {
       case REHEARSALS ->
           (type.marks.contains(MethodMarks.DATABASE) || !type.writers.isEmpty())
-              ? List.of(new Task(step, type, tests, type.writers, type.millis()))
+              ? rehearsalsOf(type)
               : List.of();
       case TWINS -> List.of(new Task(step, type, tests, type.marks, millisAsTwins(type)));
       case SHARING -> {
@@ -75,6 +79,37 @@ final class Task {
                           type.startMillis() + searchMillis(type, test.getKey())))
               .toList();
     };
+  }
+
+  /**
+   * Returns a task with a few fast tests that call all writing methods of a class, and one with the
+   * other tests, which cover nothing new.
+   */
+  private static List<Task> rehearsalsOf(TestClass type) {
+    Set<String> covered = new HashSet<>();
+    Set<String> chosen = new HashSet<>();
+    Set<String> others = new TreeSet<>(type.tests.keySet());
+    ToDoubleFunction<String> rate =
+        test ->
+            type.writers.getOrDefault(test, Set.of()).stream()
+                    .filter(method -> !covered.contains(method))
+                    .count()
+                / (1.0 + type.millisOf(Set.of(test)));
+    while (!others.isEmpty()) {
+      String best = Collections.max(others, Comparator.comparingDouble(rate));
+      if (rate.applyAsDouble(best) == 0) {
+        break;
+      }
+      others.remove(best);
+      chosen.add(best);
+      covered.addAll(type.writers.getOrDefault(best, Set.of()));
+    }
+    long setUp = type.setUpMillis;
+    return Stream.of(
+            new Task(Step.REHEARSALS, type, chosen, covered, setUp + type.millisOf(chosen)),
+            new Task(Step.REHEARSALS, type, others, Set.of(), setUp + type.millisOf(others)))
+        .filter(task -> !task.waiting.isEmpty())
+        .toList();
   }
 
   private static long millisAsTwins(TestClass type) {

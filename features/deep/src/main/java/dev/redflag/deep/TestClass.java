@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * An outermost class or suite with its repeatable tests, as the ordinary run has shown them.
@@ -36,11 +35,17 @@ final class TestClass {
   /** The tests in which two threads have shared a class of the project. */
   final Set<String> sharing = new HashSet<>();
 
-  /** The methods of main code through which the tests have written to a database. */
-  final Set<String> writers = new TreeSet<>();
+  /** By test, the methods of main code through which it has written to a database. */
+  final Map<String, Set<String>> writers = new TreeMap<>();
 
   long setUpMillis;
   long longestSetUp;
+
+  /**
+   * The longest set-up in the JVM up to this class. An earlier class may have loaded or started the
+   * application, which this one must do itself if it comes first.
+   */
+  long coldSetUp;
 
   TestClass(String name, Launch launch, String engine) {
     this.name = name;
@@ -50,10 +55,15 @@ final class TestClass {
 
   /** Returns the time from the start of a JVM to that of the first test. */
   long startMillis() {
-    return BOOT_MILLIS + longestSetUp;
+    return BOOT_MILLIS + coldSetUp;
   }
 
   long millis() {
-    return setUpMillis + tests.values().stream().mapToLong(Long::longValue).sum();
+    return setUpMillis + millisOf(tests.keySet());
+  }
+
+  /** Returns the time of some of the tests, without their set-up. */
+  long millisOf(Set<String> some) {
+    return some.stream().mapToLong(test -> tests.getOrDefault(test, 0L)).sum();
   }
 }

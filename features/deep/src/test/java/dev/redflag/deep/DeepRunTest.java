@@ -175,6 +175,38 @@ class DeepRunTest {
   }
 
   @Test
+  void testsThatRepeatWritingMethodsDoNotDelayThoseWithNewOnes() throws Exception {
+    passed("Big#again", 20, "WRITER create");
+    passed("Big#both", 0, "WRITER create", "WRITER update");
+    passed("Big#reads", 0, "ENTERED 0");
+    passed("Small#a", 20, "WRITER delete");
+    execute(Map.of(Option.TWINS, "false"));
+    assertThat(repetitions).containsExactly("rows Big Small");
+    Map<String, Long> lastStarts = plans.get("rows").lastStarts();
+    assertThat(lastStarts.get("Big#both")).isEqualTo(lastStarts.get("Small#a"));
+    assertThat(lastStarts.get("Big#again"))
+        .isEqualTo(lastStarts.get("Big#reads"))
+        .isLessThan(lastStarts.get("Small#a") - 40_000);
+  }
+
+  @Test
+  void aClassThatReusedTheApplicationNeedsTheTimeOfItsStart() throws Exception {
+    passed("Unit#a", 0, "ENTERED 1");
+    passed("Starts#a", 600, "ENTERED 2");
+    passed("Reuses#a", 0, "ENTERED 3");
+    execute(Map.of(Option.TOTAL, "5m"));
+    assertThat(repetitions).containsExactly("twins Unit");
+  }
+
+  @Test
+  void timeThatALaterStepCannotUseReturnsToAnEarlierOne() throws Exception {
+    passed("Same#a", 0);
+    passed("Threads#a", 200, "ENTERED 1", "CONCURRENT 1");
+    execute(Map.of(Option.TOTAL, "6m"));
+    assertThat(repetitions).containsExactly("twins Threads", "twins Same");
+  }
+
+  @Test
   void aStepLeavesTimeForTheLaterOnesThatCoverNewCode() throws Exception {
     passed("New#a", 0, "WRITER create");
     passed("Old#a", 1, "WRITER create");
