@@ -37,8 +37,8 @@ public record AllocationSelector(String place, int line) {
   }
 
   /**
-   * Returns the text after {@link #PREFIX} that selects an allocation. It has no character that a
-   * shell would change.
+   * Returns the text after {@link #PREFIX} that selects an allocation. It avoids the $ of a nested
+   * class, which a shell would expand.
    *
    * @param sourceLine not positive if the class has no line numbers
    */
