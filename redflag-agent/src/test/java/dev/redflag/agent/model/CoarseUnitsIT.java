@@ -50,6 +50,8 @@ class CoarseUnitsIT {
     assertThat(run.variables("suspected"))
         .map(variable -> variable.replaceAll(".*\\$", ""))
         .containsExactlyInAnyOrder("Pair.right", "Copy.left", "Copy.right");
-    assertThat(run.outcome().stderr()).containsOnlyOnce("found where checking is suspended");
+    assertThat(run.outcome().stderr())
+        .containsOnlyOnce("checking is suspended, and perhaps on other parts of one unit")
+        .doesNotContain("Previous write of programs");
   }
 }

@@ -34,6 +34,8 @@ public final class MultiRaceDetector extends RepeatedAccesses {
   /** Level of all that is found while checking is suspended. */
   private static final int SUSPENDED = 1000;
 
+  private static final String OTHER_PARTS = "perhaps on other parts of one unit";
+
   private final MultiRaceSettings settings;
 
   private final UnitChoice choice;
@@ -223,7 +225,11 @@ public final class MultiRaceDetector extends RepeatedAccesses {
     return race;
   }
 
+  /** Says that the accesses of a warning may be to different variables, and how to find out. */
   private static void advise(ThreadState t, String setting) {
+    if (!t.prior.accuracy.endsWith(OTHER_PARTS)) {
+      t.prior.accuracy += ", and " + OTHER_PARTS;
+    }
     if (setting != null) {
       t.prior.accuracy += "; to split the unit, append :" + setting + " to the detector";
     }
@@ -346,7 +352,7 @@ public final class MultiRaceDetector extends RepeatedAccesses {
     }
     t.prior.set(other, otherWrites);
     if (v.coarse) {
-      t.prior.suspect(other, otherWrites, 0, "unordered, but perhaps on other parts of one unit");
+      t.prior.suspect(other, otherWrites, 0, "unordered, but " + OTHER_PARTS);
     }
     return true;
   }
