@@ -67,6 +67,27 @@ class RowReportsTest {
   }
 
   @Test
+  void theLocationIsTheFirstStatementOnTheTable() {
+    List<RowRace.Step> steps =
+        List.of(
+            new RowRace.Step(1, "select v from club_settings", "a.Settings.get(Settings.java:5)"),
+            new RowRace.Step(1, "SELECT likes FROM CLUB", "a.Clubs.like(Clubs.java:22)"));
+    RowRace race =
+        new RowRace(
+            "a.Clubs.like",
+            "club",
+            PROVED.pattern(),
+            "",
+            "",
+            steps,
+            List.of(),
+            PROVED.cause(),
+            null,
+            null);
+    assertThat(race.location()).isEqualTo("a.Clubs.like(Clubs.java:22)");
+  }
+
+  @Test
   void onlyAProvedRaceFailsTheRun() {
     assertThat(Verdict.of(runOf(PROVED), FailurePolicy.PROJECT)).isEqualTo(Verdict.RACE);
     assertThat(Verdict.of(runOf(SUSPECTED), FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);

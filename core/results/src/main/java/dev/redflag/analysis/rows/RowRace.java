@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +114,13 @@ public record RowRace(
 
   @Override
   public String location() {
-    return steps.get(0).location;
+    // The call may read other tables first, such as its settings.
+    Pattern name = Pattern.compile("(?i)\\b" + Pattern.quote(table) + "\\b");
+    return steps.stream()
+        .filter(step -> name.matcher(step.sql).find())
+        .findFirst()
+        .orElse(steps.get(0))
+        .location;
   }
 
   @Override
