@@ -119,6 +119,27 @@ public class DepotTests {
     }
   }
 
+  static class Helped extends WithTables {
+    private static void place(Depot.Order.Kind kind) throws SQLException {
+      Depot.place(new Depot.Order(kind));
+    }
+
+    @Test
+    void aQuotes() throws Exception {
+      place(Depot.Order.Kind.QUOTE);
+    }
+
+    @Test
+    void bQuotesAgain() throws Exception {
+      place(Depot.Order.Kind.QUOTE);
+    }
+
+    @Test
+    void cBuys() throws Exception {
+      place(Depot.Order.Kind.PURCHASE);
+    }
+  }
+
   static class Failing extends WithTables {
     private static final Depot.Numbered SHARED = new Depot.Numbered();
 

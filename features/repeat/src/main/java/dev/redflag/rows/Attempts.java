@@ -28,12 +28,15 @@ final class Attempts {
    * @param variant the arguments that may select another branch of the method
    */
   synchronized boolean allows(String method, String site, String variant) {
+    return allowsAny(method, variant) && bySite.getOrDefault(method + site, 0) < PER_SITE;
+  }
+
+  /** Returns true if a method is to be rehearsed at a call site that is new. */
+  synchronized boolean allowsAny(String method, String variant) {
     Map<String, Integer> seen = byVariant.getOrDefault(method, Map.of());
     Integer count = seen.get(variant);
     boolean isRare = count == null ? seen.size() < MAX_VARIANTS : count < PER_SITE;
-    return !closed.contains(method)
-        && (isRare || !atLimit.contains(method))
-        && bySite.getOrDefault(method + site, 0) < PER_SITE;
+    return !closed.contains(method) && (isRare || !atLimit.contains(method));
   }
 
   /** Counts a rehearsal. */

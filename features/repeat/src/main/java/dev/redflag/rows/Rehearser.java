@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -85,9 +86,29 @@ final class Rehearser implements RowEvents, Rehearsing {
     if (work != null && work.source() == Work.Source.TEST) {
       offer(
           work.test(),
-          "@" + site,
+          call -> placeInTest(call, site),
           () -> ServiceCall.ofTest(roles, receiver, owner, signature, arguments));
     }
+  }
+
+  /**
+   * Returns what stands for a call's data: its site, and for a helper that many tests share also
+   * the line of the test. One test may call such a helper on several lines, so its site stays open
+   * while its method needs rehearsals.
+   */
+  private String placeInTest(ServiceCall call, int site) {
+    List<StackWalker.StackFrame> callers =
+        attempts.allowsAny(call.name(), call.variant())
+            ? StackWalker.getInstance()
+                .walk(frames -> frames.filter(each -> roles.isTest(each.getClassName())).toList())
+            : List.of();
+    if (callers.size() < 2) {
+      return "@" + site;
+    }
+    if (attempts.includes(call.name(), Rehearsal.Extent.COMPLETE)) {
+      TwinSites.open(site);
+    }
+    return "@" + site + '@' + callers.get(callers.size() - 1);
   }
 
   @Override
@@ -108,7 +129,7 @@ final class Rehearser implements RowEvents, Rehearsing {
             ? work.test()
             : RunningTests.sole();
     if (test != null) {
-      offer(test, '@' + test.name(), call);
+      offer(test, any -> '@' + test.name(), call);
     }
   }
 
@@ -137,7 +158,8 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
   }
 
-  private void offer(TestCase test, String site, Supplier<@Nullable ServiceCall> call) {
+  private void offer(
+      TestCase test, Function<ServiceCall, String> site, Supplier<@Nullable ServiceCall> call) {
     if (Threads.current().inRuntime
         || !test.isRunningTest()
         || test.isTwin()
@@ -149,12 +171,14 @@ final class Rehearser implements RowEvents, Rehearsing {
   }
 
   /** Takes the turn if it returns a call. */
-  private @Nullable Chosen choose(TestCase test, String site, @Nullable ServiceCall call) {
+  private @Nullable Chosen choose(
+      TestCase test, Function<ServiceCall, String> place, @Nullable ServiceCall call) {
     if (call == null) {
       return null;
     }
     writers.onCall(call);
     aftereffects.onCall(test, call);
+    String site = place.apply(call);
     if (!attempts.allows(call.name(), site, call.variant())) {
       return null;
     }

@@ -204,6 +204,14 @@ class RowsIT {
   }
 
   @Test
+  void aHelperOfSeveralTestsIsRehearsedForEachOfThem() throws IOException {
+    assertStatus(run("--rows", DEPOT + "Helped"), 66);
+    assertThat(report().rowRaces())
+        .extracting(RowRace::test)
+        .containsExactly("depot.DepotTests$Helped#cBuys");
+  }
+
+  @Test
   void aTestWithoutRehearsalStaysFailedUnlessAnEarlierOneExplainsIt() throws IOException {
     Outcome outcome = run("--rows", DEPOT + "Failing");
 
