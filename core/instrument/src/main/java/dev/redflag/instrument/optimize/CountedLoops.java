@@ -205,12 +205,22 @@ final class CountedLoops {
       if ((isStatic && reach <= i) || (frame != null && stays(loop, frame.peek(depth)))) {
         invariant.add(code[i]);
       }
-      for (LabelNode target : JumpTargets.of(code[i])) {
-        int to = facts.indexOf(target);
-        reach = to < end ? Math.max(reach, to) : reach;
-      }
+      reach = reachAfter(loop, i, reach);
     }
     return invariant;
+  }
+
+  /**
+   * Returns the furthest target of a jump inside the loop, up to and including an instruction. An
+   * iteration may skip the code before that target.
+   */
+  private int reachAfter(Candidate loop, int i, int reachBefore) {
+    int reach = reachBefore;
+    for (LabelNode target : JumpTargets.of(code[i])) {
+      int to = facts.indexOf(target);
+      reach = to < facts.indexOf(loop.back) ? Math.max(reach, to) : reach;
+    }
+    return reach;
   }
 
   /** Whether no value in a frame is uninitialized. */
@@ -340,10 +350,7 @@ final class CountedLoops {
       } else if (reach <= i && isOfOne(loop, i)) {
         loop.readsOfOne.add(code[i]);
       }
-      for (LabelNode target : JumpTargets.of(code[i])) {
-        int to = facts.indexOf(target);
-        reach = to < facts.indexOf(loop.back) ? Math.max(reach, to) : reach;
-      }
+      reach = reachAfter(loop, i, reach);
     }
     return !loop.accesses.isEmpty() || !loop.progressions.isEmpty();
   }
