@@ -36,6 +36,7 @@ final class Caller {
   final int number;
   final Execution execution;
   final Thread thread;
+  final PausePoints pausePoints;
 
   /** By the connection that the program sees. */
   final Map<Object, Transaction> transactions =
@@ -57,9 +58,10 @@ final class Caller {
   volatile CallOutcome outcome = CallOutcome.UNFINISHED;
   volatile boolean hasEnded;
 
-  Caller(int number, Execution execution, Supplier<CallOutcome> call) {
+  Caller(int number, Execution execution, int pauseAt, Supplier<CallOutcome> call) {
     this.number = number;
     this.execution = execution;
+    this.pausePoints = new PausePoints(pauseAt);
     this.thread = new Runner(this, () -> run(call));
   }
 

@@ -72,7 +72,6 @@ public final class Execution {
   final List<Logged> log = new ArrayList<>();
 
   final Evidence evidence = new Evidence();
-  final PausePoints pausePoints;
   final List<Check> checks = new ArrayList<>();
 
   /** What one call alone has done to the tables, and what both have done. */
@@ -95,10 +94,9 @@ public final class Execution {
   private Execution(Loan loan, Subject subject, int pauseAt) {
     this.loan = loan;
     this.subject = subject;
-    this.pausePoints = new PausePoints(pauseAt);
     this.schedule = new CallSchedule(loan, subject.hasTimeLimits());
-    this.first = new Caller(1, this, subject.newCall());
-    this.second = new Caller(2, this, subject.newCall());
+    this.first = new Caller(1, this, pauseAt, subject.newCall());
+    this.second = new Caller(2, this, NEVER, subject.newCall());
   }
 
   /**
@@ -169,7 +167,7 @@ public final class Execution {
     }
     join(first);
     join(second);
-    if (!pausePoints.excludes(second.conditions)) {
+    if (!first.pausePoints.excludes(second.conditions)) {
       evidence.addGap(INSIDE_WRITES);
     }
     return mayDiffer();
@@ -232,7 +230,7 @@ public final class Execution {
    * has refused one call.
    */
   boolean mayDiffer() {
-    return pausePoints.hasPaused()
+    return first.pausePoints.hasPaused()
         && !evidence.wasRefused()
         && first.outcome.succeeded()
         && first.outcome.equals(second.outcome)
@@ -262,8 +260,7 @@ public final class Execution {
       throws SQLException {
     Caller caller = transaction.caller;
     Caller other = otherThan(caller);
-    boolean pauses =
-        locks && caller.equals(first) && pausePoints.tryPause(command.sql(), caller.heldLocks());
+    boolean pauses = locks && caller.pausePoints.tryPause(command.sql(), caller.heldLocks());
     if (pauses) {
       isBesideNewRows = caller.holdsLocks();
       checkCursors();
@@ -355,9 +352,9 @@ public final class Execution {
     } else if (!locks) {
       caller.queries.add(command);
     }
-    if (reads && caller.equals(first)) {
-      pausePoints.onRead();
-      if (!pausePoints.hasPaused() && checks.size() < MAX_LOGGED) {
+    if (reads) {
+      caller.pausePoints.onRead();
+      if (caller.equals(first) && !first.pausePoints.hasPaused() && checks.size() < MAX_LOGGED) {
         checks.add(new Check(command, reach));
       }
     }

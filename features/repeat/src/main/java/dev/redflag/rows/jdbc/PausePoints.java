@@ -1,6 +1,7 @@
 package dev.redflag.rows.jdbc;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -8,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The places at which the first call could pause: before each lock that follows a query, unless it
- * has locked rows that the other call may need. All iterations of a loop are one place.
+ * The places at which a call could pause: before each lock that follows a query, unless it has
+ * locked rows that the other call may need. All iterations of a loop are one place.
  */
 final class PausePoints {
   private final int chosen;
@@ -18,10 +19,13 @@ final class PausePoints {
   /** For each place at which the call could not pause, the conditions of the locks that it held. */
   private final List<Set<String>> locked = new ArrayList<>();
 
+  /** The indices of the places at which the call had no uncommitted write. */
+  final BitSet betweenTransactions = new BitSet();
+
   private int count;
   private boolean hasRead;
 
-  /** Creates the places of one execution, given the index of the one at which it pauses. */
+  /** Creates the places of one call, given the index of the one at which it pauses. */
   PausePoints(int chosen) {
     this.chosen = chosen;
   }
@@ -39,7 +43,11 @@ final class PausePoints {
           held.stream().flatMap(locks -> locks.conditions.stream()).collect(Collectors.toSet()));
       return false;
     }
-    return isNew && count++ == chosen;
+    if (!isNew) {
+      return false;
+    }
+    betweenTransactions.set(count, held.isEmpty());
+    return count++ == chosen;
   }
 
   int count() {

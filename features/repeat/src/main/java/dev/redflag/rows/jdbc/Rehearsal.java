@@ -2,6 +2,7 @@ package dev.redflag.rows.jdbc;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,22 +80,29 @@ public final class Rehearsal {
           ? withoutRace(succeeded ? Extent.READ_ONLY : Extent.THREW, reason)
           : withoutRace(Extent.PARTIAL, gap);
     }
-    if (gap == null && !overlap.pausePoints.hasPaused()) {
+    if (gap == null && !overlap.first.pausePoints.hasPaused()) {
       return withoutRace(
           Extent.WITHOUT_CHECK,
           "it reads nothing before it writes or locks, which leaves no overlap to compare");
     }
     List<Race> races = racesOf(overlap, 0);
-    int points = overlap.pausePoints.count();
-    for (int point = 1; point < points && races.stream().noneMatch(Race::isSerious); point++) {
-      if (point == MAX_PAUSE_POINTS) {
-        gap = "it has more than " + point + " checks that a write follows";
+    // A version check or a constraint may have ended the overtaken call before its later
+    // transactions. The call that has overtaken it shows them.
+    BitSet points = new BitSet();
+    points.or(overlap.second.pausePoints.betweenTransactions);
+    int point = 0;
+    for (int tried = 1; races.stream().noneMatch(Race::isSerious); tried++) {
+      points.set(0, overlap.first.pausePoints.count());
+      point = points.nextSetBit(point + 1);
+      if (point < 0) {
+        break;
+      } else if (tried == MAX_PAUSE_POINTS) {
+        gap = "it has more than " + tried + " checks that a write follows";
         break;
       }
       overlap = overlap(point, false);
       List<Race> found = racesOf(overlap, point);
       races = (races.isEmpty() || found.stream().anyMatch(Race::isSerious)) ? found : races;
-      points = Math.max(points, overlap.pausePoints.count());
     }
 
     return (races.isEmpty() && gap != null)

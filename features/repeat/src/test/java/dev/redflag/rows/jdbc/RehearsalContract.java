@@ -181,6 +181,42 @@ abstract class RehearsalContract extends RehearsalHarness {
   }
 
   @Test
+  void aVersionCheckDoesNotHideTheRaceOfALaterTransaction() throws SQLException {
+    Operation opensFirst =
+        c -> {
+          if (read(c, "select version from club") == 0
+              && write(c, "update club set version = 1 where version = 0") == 0) {
+            throw new IllegalStateException("opened by another call");
+          }
+          enrol(c, "name");
+        };
+    assertThat(onlyRace(rehearseEach(opensFirst), RowPattern.EXTRA_ROW, "guest").doubt()).isNull();
+  }
+
+  @Test
+  void aConstraintDoesNotHideTheRaceOfALaterTransaction() throws SQLException {
+    Operation registersFirst =
+        c -> {
+          if (read(c, "select count(*) from guest") == 0) {
+            enrol(c, "badge");
+          }
+          like(c);
+        };
+    onlyRace(rehearseEach(registersFirst), RowPattern.LOST_UPDATE, "club");
+  }
+
+  @Test
+  void aGuardThatAdmitsOneCallProtectsItsLaterStatements() throws SQLException {
+    Operation likesOnce =
+        c -> {
+          enrol(c, "badge");
+          like(c);
+        };
+    assertSilent(rehearseEach(likesOnce));
+    assertSilent(rehearse(likesOnce));
+  }
+
+  @Test
   void aCallsOwnRollbackUndoesOnlyItsWrites() throws SQLException {
     Operation checksAfterwards =
         c -> {
