@@ -29,6 +29,11 @@ public class Shop {
     }
   }
 
+  /** Runs some work inside main code. */
+  public static void serve(Runnable work) {
+    work.run();
+  }
+
   public static class Lockers {
     static Connection open() throws SQLException {
       return DriverManager.getConnection("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1");

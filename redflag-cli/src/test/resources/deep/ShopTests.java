@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -18,7 +19,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,6 +70,66 @@ class ShopTests {
       if (!log("sellsOnce")) { // The ordinary run must pass under every schedule.
         assertEquals(0, tickets.left.get());
       }
+    }
+  }
+
+  static class Requests {
+    /** Sends some requests to a new server, and then waits for their answers. */
+    static void request(int count, Runnable work) throws IOException {
+      InetAddress host = InetAddress.getLoopbackAddress();
+      HttpServer server = HttpServer.create(new InetSocketAddress(host, 0), 0);
+      server.setExecutor(Executors.newCachedThreadPool());
+      server.createContext(
+          "/",
+          exchange -> {
+            Shop.serve(work);
+            exchange.sendResponseHeaders(204, -1);
+          });
+      server.start();
+      Socket[] clients = new Socket[count];
+      for (int i = 0; i < count; i++) {
+        clients[i] = new Socket(host, server.getAddress().getPort());
+        clients[i].getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes());
+      }
+      for (Socket client : clients) {
+        assertEquals('H', client.getInputStream().read());
+        client.close();
+      }
+      server.stop(0);
+    }
+
+    @Test
+    void inTurn() throws Exception {
+      request(1, () -> {});
+      request(1, () -> {});
+    }
+
+    @Test
+    void atOnce() throws Exception {
+      Phaser both = new Phaser(2);
+      request(
+          2,
+          () -> {
+            both.arriveAndAwaitAdvance();
+            Shop.serve(both::arriveAndAwaitAdvance);
+          });
+    }
+
+    @Test
+    void withATask() throws Exception {
+      request(
+          1, () -> CompletableFuture.runAsync(Shop::year, task -> new Thread(task).start()).join());
+    }
+
+    @Test
+    void fromAnotherThread() throws Exception {
+      Executors.newCachedThreadPool()
+          .submit(
+              () -> {
+                inTurn();
+                return null;
+              })
+          .get();
     }
   }
 

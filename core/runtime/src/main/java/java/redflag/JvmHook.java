@@ -2,6 +2,7 @@ package java.redflag;
 
 import dev.redflag.runtime.hook.HaltListener;
 import dev.redflag.runtime.hook.OutputListener;
+import dev.redflag.runtime.hook.SwitchListener;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.Hidden;
 import org.jspecify.annotations.NullMarked;
@@ -26,13 +27,21 @@ public final class JvmHook {
   /** Set before any class with {@link #onEntry} is loaded. */
   private static byte[] entered = {};
 
+  private static volatile @Nullable SwitchListener switches;
+
   /** Not volatile: a stale value only changes the order in which tests are repeated. */
   private static @Nullable Thread testThread;
 
+  /** The thread that has entered the project's code last, until two threads have overlapped. */
+  private static volatile @Nullable Thread latestThread;
+
+  private static volatile boolean hasOverlapped;
+
   private JvmHook() {}
 
-  /** Sets the listener for output, and the array in which entered methods are marked. */
-  public static void watch(OutputListener listener, byte[] marks) {
+  /** Sets the listeners, and the array in which entered methods are marked. */
+  public static void watch(OutputListener listener, SwitchListener ofSwitches, byte[] marks) {
+    switches = ofSwitches;
     entered = marks;
     output = listener;
   }
@@ -68,6 +77,37 @@ public final class JvmHook {
   /** Notes that the current thread starts a test or its set-up. */
   public static void onTestStart() {
     testThread = Thread.currentThread();
+  }
+
+  /** Returns true if the project's code has run in two threads at once since the last reset. */
+  public static boolean hasOverlapped() {
+    return hasOverlapped;
+  }
+
+  /** Forgets which threads have run the project's code. */
+  public static void resetOverlap() {
+    latestThread = testThread;
+    hasOverlapped = false;
+  }
+
+  /** Called at the start of a method of main code or test code. */
+  @SuppressWarnings("ReferenceEquality") // A subclass of Thread may override equals.
+  public static void onProjectCode() {
+    if (!hasOverlapped && Thread.currentThread() != latestThread) {
+      onSwitch();
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private static void onSwitch() {
+    SwitchListener listener = switches;
+    if (listener != null && !Threads.current().inRuntime) {
+      Thread previous = latestThread;
+      latestThread = Thread.currentThread();
+      if (listener.overlaps(previous, Thread.currentThread() == testThread)) {
+        hasOverlapped = true;
+      }
+    }
   }
 
   /** Called at the start of a method. The test avoids a write to a shared cache line. */

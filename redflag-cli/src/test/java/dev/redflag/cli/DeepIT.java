@@ -139,6 +139,16 @@ class DeepIT {
   }
 
   @Test
+  void requestsInTurnAreNotExplored() throws IOException {
+    // No JVM starts in this time, so the answer names every planned test.
+    Outcome outcome = redflag("deep --total 1s --twins=false", "Requests");
+    assertThat(outcome.stderr())
+        .contains("The ordinary run had 4 tests, of which 4 may be repeated.")
+        .containsPattern(
+            "Exploration did not reach 3 of 3 tests.*#atOnce, .*#fromAnotherThread, .*#withATask");
+  }
+
+  @Test
   void aWorkerThatDiesBreaksItsStep() throws IOException {
     Outcome outcome = redflag("deep --twins=false", "Crashing");
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);

@@ -14,7 +14,11 @@ enum Step {
   /** The second pass of twins, which also shares the classes that hold a concurrent collection. */
   SHARING("twins with shared classes", 4, Option.TWINS, 1, null),
   EXPLORATION(
-      "exploration", 5, Option.EXPLORE, 1, "no repeatable test runs main code in a second thread");
+      "exploration",
+      5,
+      Option.EXPLORE,
+      1,
+      "no repeatable test runs your code in two threads at once");
 
   static final int COUNT = 5;
 

@@ -50,7 +50,8 @@ final class DeepJvm {
    */
   void start() {
     Instrumentation instrumentation = run.instrumentation();
-    JvmHook.watch(new EffectWatch(run, watch, plan), watch.entered);
+    Overlaps overlaps = new Overlaps();
+    JvmHook.watch(new EffectWatch(run, watch, plan), overlaps, watch.entered);
     try {
       OutputPatch.install(instrumentation);
       FilePatch.install(instrumentation);
@@ -59,7 +60,7 @@ final class DeepJvm {
     }
     if (recorder != null) {
       instrumentation.addTransformer(
-          new MethodMarks(run.roles(), log, recorder::onFrameworkLoad), true);
+          new MethodMarks(run.roles(), log, overlaps, recorder::onFrameworkLoad), true);
     } else if (plan != null && !run.options().explore().worker()) {
       startRepeating(plan);
     }

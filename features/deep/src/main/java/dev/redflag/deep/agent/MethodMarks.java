@@ -44,12 +44,14 @@ public final class MethodMarks implements ClassFileTransformer {
 
   private final ClassRoles roles;
   private final TestLog log;
+  private final Overlaps overlaps;
   private final Runnable onFramework;
 
   /** Creates the transformer, given what runs whenever a class of a test framework is loaded. */
-  MethodMarks(ClassRoles roles, TestLog log, Runnable onFramework) {
+  MethodMarks(ClassRoles roles, TestLog log, Overlaps overlaps, Runnable onFramework) {
     this.roles = roles;
     this.log = log;
+    this.overlaps = overlaps;
     this.onFramework = onFramework;
   }
 
@@ -89,18 +91,21 @@ public final class MethodMarks implements ClassFileTransformer {
       onFramework.run();
     }
     Path root = roles.locationOf(className, domain).path();
-    boolean isMain = root != null && roles.of(className, domain) == ClassRoles.ClassRole.MAIN;
+    ClassRoles.ClassRole role = root == null ? null : roles.of(className, domain);
+    boolean isMain = role == ClassRoles.ClassRole.MAIN;
+    boolean isTest = role == ClassRoles.ClassRole.TEST;
     boolean isJdbc =
         ConstantPools.hasText(bytes, STATEMENTS.get(0))
             || ConstantPools.hasText(bytes, "executeUpdate");
     if (root != null && isMain) {
       log.addOnce(TestLog.Kind.CODE, "", root.toString());
-    } else if (!isJdbc) {
+      overlaps.addMainClass(className);
+    } else if (!isTest && !isJdbc) {
       return null;
     }
     ClassReader reader = new ClassReader(bytes);
     ClassWriter writer = new ClassWriter(reader, 0);
-    MarkedClass marked = new MarkedClass(writer, className, isMain, isJdbc);
+    MarkedClass marked = new MarkedClass(writer, className, isMain, isTest, isJdbc);
     reader.accept(marked, 0);
     if (isMain && marked.holdsCollection && !className.matches(".*\\$[\\d$].*")) {
       log.addOnce(TestLog.Kind.HOLDER, className, marked.marks.toString());
@@ -111,6 +116,7 @@ public final class MethodMarks implements ClassFileTransformer {
   private static final class MarkedClass extends ClassVisitor {
     private final String className;
     private final boolean isMain;
+    private final boolean isTest;
     private final boolean isJdbc;
 
     /** The marks of the methods that use an instance. */
@@ -118,10 +124,12 @@ public final class MethodMarks implements ClassFileTransformer {
 
     boolean holdsCollection;
 
-    MarkedClass(ClassVisitor next, String className, boolean isMain, boolean isJdbc) {
+    MarkedClass(
+        ClassVisitor next, String className, boolean isMain, boolean isTest, boolean isJdbc) {
       super(Opcodes.ASM9, next);
       this.className = className;
       this.isMain = isMain;
+      this.isTest = isTest;
       this.isJdbc = isJdbc;
     }
 
@@ -162,6 +170,10 @@ public final class MethodMarks implements ClassFileTransformer {
         @Override
         public void visitCode() {
           super.visitCode();
+          if (isMain || isTest) {
+            super.visitMethodInsn(
+                Opcodes.INVOKESTATIC, OutputPatch.HOOK, "onProjectCode", "()V", false);
+          }
           if (isMain || isStatement) {
             super.visitLdcInsn(mark);
             super.visitMethodInsn(Opcodes.INVOKESTATIC, OutputPatch.HOOK, "onEntry", "(I)V", false);

@@ -111,6 +111,7 @@ final class TestWatch implements TestObserver {
 
   /** What an application's threads do while it starts does not make its first test concurrent. */
   private void clearOtherThreads() {
+    JvmHook.resetOverlap();
     for (int mark = 0; mark < entered.length; mark++) {
       entered[mark] = (byte) (entered[mark] & JvmHook.ENTERED);
     }
@@ -165,7 +166,7 @@ final class TestWatch implements TestObserver {
     if (all.length() > 0) {
       log.add(TestLog.Kind.ENTERED, key, all.toString());
     }
-    if (contacts.usedThread && beside.length() > 0) {
+    if (contacts.usedThread && JvmHook.hasOverlapped() && beside.length() > 0) {
       log.add(TestLog.Kind.CONCURRENT, key, beside.toString());
     }
     if (contacts.sharedAClass) {

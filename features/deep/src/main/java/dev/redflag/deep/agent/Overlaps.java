@@ -1,0 +1,46 @@
+package dev.redflag.deep.agent;
+
+import dev.redflag.agent.tests.TestTracker;
+import dev.redflag.runtime.hook.SwitchListener;
+import dev.redflag.runtime.thread.Prefixes;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the project's code runs in two threads at once. A request that the test waits for
+ * is only a call in another thread. Any other thread counts, because a different schedule may
+ * overlap it with the test.
+ */
+final class Overlaps implements SwitchListener {
+  /** The packages through which web servers call an application. */
+  private static final Prefixes SERVERS =
+      Prefixes.of(
+          "org.apache.catalina.core.",
+          "org.eclipse.jetty.server.",
+          "io.undertow.server.",
+          "io.vertx.ext.web.impl.",
+          "org.glassfish.jersey.server.",
+          "org.jboss.resteasy.",
+          "sun.net.httpserver.");
+
+  private final Set<String> mainClasses = ConcurrentHashMap.newKeySet();
+
+  void addMainClass(String name) {
+    mainClasses.add(name);
+  }
+
+  @Override
+  public boolean overlaps(@Nullable Thread previous, boolean isTestThread) {
+    return !Boolean.FALSE.equals(
+        TestTracker.unobserved(
+            t ->
+                (!isTestThread && classesIn(Thread.currentThread()).noneMatch(SERVERS::match))
+                    || (previous != null && classesIn(previous).anyMatch(mainClasses::contains))));
+  }
+
+  private static Stream<String> classesIn(Thread thread) {
+    return Stream.of(thread.getStackTrace()).map(StackTraceElement::getClassName);
+  }
+}
