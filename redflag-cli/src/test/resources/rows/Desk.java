@@ -86,4 +86,17 @@ public class Desk {
     insert(owner);
     Runtime.getRuntime().halt(9);
   }
+
+  public static int issueToUser() throws Exception {
+    Object user =
+        Runtime.version().feature() > 17
+            ? javax.security.auth.Subject.class.getMethod("current").invoke(null)
+            : javax.security.auth.Subject.getSubject(java.security.AccessController.getContext());
+    if (user == null) {
+      throw new SecurityException("nobody is logged in");
+    }
+    try (Connection connection = DriverManager.getConnection(URL)) {
+      return count(connection, "user") == 0 ? insert("user") : 0;
+    }
+  }
 }

@@ -3,8 +3,10 @@ package office;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.redflag.junit.NotTwinned;
+import java.security.PrivilegedExceptionAction;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import javax.security.auth.Subject;
 import org.junit.jupiter.api.Test;
 import org.mockito.MockedStatic;
 import org.mockito.Mockito;
@@ -25,6 +27,13 @@ public class DeskTests {
         new Desk(connection).issue();
       }
       assertEquals(1, tickets("secret"));
+    }
+  }
+
+  static class LoggedIn {
+    @Test
+    void issues() throws Exception {
+      Subject.doAs(new Subject(), (PrivilegedExceptionAction<Integer>) () -> Desk.issueToUser());
     }
   }
 

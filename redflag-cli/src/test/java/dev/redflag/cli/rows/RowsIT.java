@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code redflag run --rows} on plain JDBC, as a user runs it. */
@@ -81,11 +82,15 @@ class RowsIT {
   }
 
   private Outcome run(String options, String command) throws IOException {
+    return run(Jdk.running(), options, command);
+  }
+
+  private Outcome run(Jdk jdk, String options, String command) throws IOException {
     List<String> words =
         new ArrayList<>(List.of(("run --json run.json " + options + " --").split(" ", -1)));
     words.addAll(
         List.of(
-            Jdk.running().java().toString(),
+            jdk.java().toString(),
             "-XX:TieredStopAtLevel=1",
             "-Dredflag.failTests=false",
             "-cp",
@@ -118,6 +123,14 @@ class RowsIT {
     assertThat(directory.resolve("known.txt")).content().contains("Rows office.Desk.issue@ticket");
     assertStatus(run("--rows --baseline known.txt", JUPITER + "Kept"), 0);
     assertThat(report().rowRaces()).singleElement().matches(RowRace::suppressed);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.redflag.testkit.Jdk#all")
+  void aRehearsedCallRunsAsTheSubjectOfJaas(Jdk jdk) throws IOException {
+    Outcome outcome = run(jdk, "--rows", JUPITER + "LoggedIn");
+    assertStatus(outcome, 66);
+    assertThat(outcome.stderr()).contains("Method: office.Desk.issueToUser");
   }
 
   @Test

@@ -341,21 +341,22 @@ public final class ServiceCall {
     boolean isInView = entry == Entry.SPRING_MVC && spring.opensSessionInView();
     ArcRequest request = ArcRequest.ofCurrentThread();
     boolean joinsJta = Narayana.isActive();
-    return () -> {
-      Hidden.run(context::bind);
-      try {
-        Object service =
-            (receiver != null && getsTransactionOfTest())
-                ? spring.transactional(receiver)
-                : receiver;
-        Supplier<@Nullable Object> call = () -> Reflective.invoke(method, service, own);
-        Supplier<CallOutcome> outcome =
-            () -> Outcomes.of(isInView ? spring.callInView(call) : call.get());
-        return request.around(
-            () -> Narayana.around(joinsJta, () -> copies.sessions.around(outcome)));
-      } catch (Throwable thrown) {
-        return CallOutcome.of(thrown);
-      }
-    };
+    return context.asSubject(
+        () -> {
+          Hidden.run(context::bind);
+          try {
+            Object service =
+                (receiver != null && getsTransactionOfTest())
+                    ? spring.transactional(receiver)
+                    : receiver;
+            Supplier<@Nullable Object> call = () -> Reflective.invoke(method, service, own);
+            Supplier<CallOutcome> outcome =
+                () -> Outcomes.of(isInView ? spring.callInView(call) : call.get());
+            return request.around(
+                () -> Narayana.around(joinsJta, () -> copies.sessions.around(outcome)));
+          } catch (Throwable thrown) {
+            return CallOutcome.of(thrown);
+          }
+        });
   }
 }

@@ -5,12 +5,15 @@ import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.repeat.shared.SpringBindings;
 import dev.redflag.repeat.shared.ThreadMocks;
 import java.lang.ref.Reference;
+import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * project's own thread-local values, and its static mocks. It holds no transaction and no session
  * of that thread.
  */
-record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMocks mocks) {
+record ThreadContext(
+    Map<ThreadLocal<Object>, @Nullable Object> values,
+    ThreadMocks mocks,
+    @Nullable Subject subject) {
   private static final List<String> HOLDERS =
       List.of(
           SpringBindings.USER,
@@ -46,7 +52,16 @@ record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMo
         .filter(bound -> !isUnusable(bound.getValue()))
         .forEach(bound -> values.put(bound.getKey(), copies.ofThreadLocal(bound.getValue())));
     addRequestScopes(values);
-    return new ThreadContext(values, ThreadMocks.ofCurrentThread().unobservedSnapshot());
+    return new ThreadContext(
+        values, ThreadMocks.ofCurrentThread().unobservedSnapshot(), currentSubject());
+  }
+
+  private static @Nullable Subject currentSubject() {
+    try {
+      return (Subject) Subject.class.getMethod("current").invoke(null);
+    } catch (ReflectiveOperationException e) {
+      return null; // JDK 17 lacks the method, but its new threads inherit the subject.
+    }
   }
 
   private static boolean isUnusable(Object value) {
@@ -83,5 +98,10 @@ record ThreadContext(Map<ThreadLocal<Object>, @Nullable Object> values, ThreadMo
   void bind() {
     values.forEach(ThreadLocal::set);
     mocks.applyInCurrentThread();
+  }
+
+  /** Returns a call that runs as the user that JAAS had authenticated, if there was one. */
+  <T> Supplier<T> asSubject(Supplier<T> call) {
+    return subject == null ? call : () -> Subject.doAs(subject, (PrivilegedAction<T>) call::get);
   }
 }
