@@ -71,6 +71,15 @@ class TwinDecisionsIT {
         .containsExactlyInAnyOrder("Rates.sweeps", "Rates.offset", "Rates.lines");
   }
 
+  @Test
+  void aLibrarysAccessWithoutAStackTraceProvesNothing() throws IOException {
+    Result result = run("--twins --history 1", "QuotaTest");
+
+    assertThat(result.problems(false)).isEmpty();
+    assertThat(result.problems(true)).containsExactly("Quota.USERS");
+    assertThat(result.status()).isZero();
+  }
+
   @Tag("full")
   @Test
   void whatIsMockedNeverRuns() throws IOException {

@@ -21,6 +21,8 @@ final class DecisionTable {
     NO_ROOT,
     /** Test code made an access without main code. */
     ACCESS_BY_TEST,
+    /** A library made an access, for main code or for the test. Its stack trace is missing. */
+    UNKNOWN_CALLER,
     /** The test directly calls an object that a shared instance holds. */
     PART_CALLED_BY_TEST,
     /** An access is in a lifecycle callback, or both are in one task that never overlaps itself. */
@@ -74,6 +76,6 @@ final class DecisionTable {
         || (facts.contains(Fact.MAYBE_START_UP) && !facts.contains(Fact.WORKING_STATE))) {
       return Ruling.START_UP;
     }
-    return Ruling.SHARED;
+    return facts.contains(Fact.UNKNOWN_CALLER) ? Ruling.UNKNOWN_CALLER : Ruling.SHARED;
   }
 }

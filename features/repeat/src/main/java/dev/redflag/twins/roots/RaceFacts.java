@@ -1,7 +1,9 @@
 package dev.redflag.twins.roots;
 
 import dev.redflag.instrument.roles.MethodRole.Purpose;
+import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
+import dev.redflag.runtime.race.RaceRecord.LocationKind;
 import dev.redflag.runtime.race.SharedPath;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.thread.Prefixes;
@@ -57,7 +59,7 @@ final class RaceFacts {
       if (access.write() && race.path() != null) {
         AccessOrigin origin = originOf(access);
         Purpose purpose = roleOf(origin, race).purpose();
-        if (purpose == Purpose.SETTER || !origin.mayPassMain()) {
+        if (purpose == Purpose.SETTER || !origin.mayPassMain() || isInjected(race)) {
           settings.add(race.record().variable());
         } else if (purpose != Purpose.OPERATION) {
           restarted.add(race.path().narrowest());
@@ -82,7 +84,8 @@ final class RaceFacts {
       return facts;
     }
     facts.addAll(roleOf(one, race).against(roleOf(other, race)));
-    add(facts, Fact.ACCESS_BY_TEST, !one.mayPassMain() || !other.mayPassMain());
+    add(facts, Fact.ACCESS_BY_TEST, !one.mayPassMain() || !other.mayPassMain() || isInjected(race));
+    add(facts, Fact.UNKNOWN_CALLER, hasUnknownCaller(race));
     add(
         facts,
         Fact.PART_CALLED_BY_TEST,
@@ -92,6 +95,28 @@ final class RaceFacts {
     add(facts, Fact.MAYBE_START_UP, passes(race, path, restarted) && mayFollowFromRestart(race));
     add(facts, Fact.WORKING_STATE, isWorkingState(race));
     return facts;
+  }
+
+  /** Returns true if main code races with a library that the other twin may have called itself. */
+  private boolean hasUnknownCaller(LocatedRace race) {
+    AccessRecord current = race.record().current();
+    Caller caller = originOf(current).caller();
+    AccessOrigin earlier = originOf(race.record().earlier());
+    return earlier.caller() == Caller.UNKNOWN
+        && earlier.entry() == null
+        && race.parties() == Parties.BOTH_TWINS
+        && (caller == Caller.TEST || caller == Caller.TEST_THROUGH_LIBRARY)
+        && current.site() != null
+        && code.roles.isMain(current.site().className());
+  }
+
+  /** A library assigns a field of main code by reflection, which is how tests change a setting. */
+  private boolean isInjected(LocatedRace race) {
+    RaceRecord record = race.record();
+    return hasUnknownCaller(race)
+        && record.earlier().write()
+        && (record.kind() == LocationKind.FIELD || record.kind() == LocationKind.STATIC)
+        && LocatedRace.isOfMain(record.variable(), code.roles);
   }
 
   private static void add(Set<Fact> facts, Fact fact, boolean holds) {

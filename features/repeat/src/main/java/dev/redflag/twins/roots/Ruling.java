@@ -10,6 +10,9 @@ public enum Ruling {
   START_UP(
       Outcome.SUSPECTED,
       "the test called a method that the application may call only during start-up, or never concurrently"),
+  UNKNOWN_CALLER(
+      Outcome.SUSPECTED,
+      "a library made the earlier access, and the test itself may have called it"),
   BACKGROUND(
       Outcome.SUSPECTED,
       "the background thread may have been working for the other twin; a run without twins decides it"),
