@@ -56,7 +56,8 @@ final class Entries {
         .forEach(results::add);
     results.removeIf(result -> !policy.shows(result));
     results.sort(
-        Comparator.comparing(Entries::strengthOf)
+        Comparator.comparing(Entries::needsLongStall)
+            .thenComparing(Entries::strengthOf)
             .thenComparing(result -> origins.guessedClassOf(result) != null)
             .thenComparing(Entries::isMinor)
             .thenComparing(result -> !isDeadlock(result)));
@@ -90,6 +91,11 @@ final class Entries {
     return isOnLog(result) ? Strength.PROVED : Strength.HARM;
   }
 
+  /** Every test with a timeout has such a failure, which says little about main code. */
+  private static boolean needsLongStall(Result result) {
+    return result instanceof Failure failure && failure.isOnlyLate();
+  }
+
   private static boolean isDeadlock(Result result) {
     return result instanceof Finding finding && finding.kind() == Finding.Kind.DEADLOCK;
   }
@@ -110,6 +116,10 @@ final class Entries {
     List<String> causes = new ArrayList<>();
     if (result instanceof Failure failure) {
       causes.add("failure " + failure.baselineId());
+      Failure.Margin margin = failure.margin();
+      if (margin != null && failure.isOnlyLate() && !margin.location().isEmpty()) {
+        causes.add("stall " + margin.location());
+      }
       run.findings().stream()
           .filter(race -> failure.message().equals(Evidence.of(race).harm()))
           .forEach(race -> causes.addAll(causesOf(race, run)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
@@ -52,6 +53,40 @@ class AnswerTest {
   void aCompleteSearchWithoutAnEntrySaysOnlyThat() {
     assertThat(answerAfter(explored("A#a", 100, Stopped.SCHEDULES)))
         .isEqualTo("\nFound no bug to report in what was checked.\n\n");
+  }
+
+  private static Failure suspected(String test, Failure.Margin margin) {
+    return new Failure(
+        test,
+        Failure.Kind.EXCEPTION,
+        test,
+        "fails",
+        "",
+        List.of(),
+        null,
+        false,
+        List.of(),
+        List.of(),
+        null,
+        List.of(),
+        List.of(),
+        true,
+        Failure.Names.NONE,
+        margin);
+  }
+
+  @Test
+  void timeoutsAfterTheSameStallAreOneEntryAndComeLast() {
+    Failure.Margin stall = new Failure.Margin(1_000, "mailer", "Mail.send(Mail.java:7)");
+    List<Failure> failures =
+        List.of(suspected("A#a", stall), suspected("A#b", stall), suspected("B#c", null));
+    Exploration exploration = new Exploration(0, 0, 0, 0, failures, Map.of(), List.of());
+    Run run =
+        new Run(
+            new Tool("0", "", ""), List.of(), Coverage.NONE, List.of(), exploration, null, null);
+
+    assertThat(Entries.of(run, FailurePolicy.ALL))
+        .containsExactly(failures.get(2), failures.get(0));
   }
 
   private static RowRace extraRow(String method, String check) {
