@@ -31,6 +31,20 @@ class ResourceRowsIT {
         .doesNotContain("subscribeUnderLock on the table", "_Subclass.racy", "_ClientProxy.racy");
   }
 
+  @Test
+  void deepPlansForTheMethodsThatWriteOnlyAtTheirCommit() throws Exception {
+    // No repetition starts in this time, so the count is that of the ordinary run.
+    String log =
+        Maven.run(
+                Maven.withPlugin("feeds"),
+                "redflag:deep",
+                "-Dredflag.total=1s",
+                "-DargLine=-XX:TieredStopAtLevel=1")
+            .failed();
+
+    assertThat(log).contains("Rehearsed 0 of 4 writing methods.");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"jersey", "resteasy"})
   void eachCallHasItsOwnSessionAndLeavesTheResponseAlone(String framework) throws Exception {

@@ -41,6 +41,9 @@ final class RowCoverage {
         .filter(task -> task.hasRun && task.waiting.isEmpty())
         .forEach(task -> unreached.removeAll(task.covers));
     methods.addAll(unreached);
+    if (methods.isEmpty()) {
+      return "no method of main code was seen to write to a database.";
+    }
     int uncompared = tried - rehearsals.methods().size();
     return "rehearsed %d of %s."
             .formatted(rehearsals.methods().size(), Plural.of(methods.size(), "writing method"))

@@ -36,11 +36,21 @@ final class Overlaps implements SwitchListener {
     return !Boolean.FALSE.equals(
         TestTracker.unobserved(
             t ->
-                (!isTestThread && classesIn(Thread.currentThread()).noneMatch(SERVERS::match))
-                    || (previous != null && classesIn(previous).anyMatch(mainClasses::contains))));
+                (!isTestThread && !servesRequest())
+                    || (previous != null && runsMainCode(previous))));
   }
 
-  private static Stream<String> classesIn(Thread thread) {
-    return Stream.of(thread.getStackTrace()).map(StackTraceElement::getClassName);
+  private static boolean servesRequest() {
+    return Stream.of(Thread.currentThread().getStackTrace())
+        .anyMatch(frame -> SERVERS.match(frame.getClassName()));
+  }
+
+  /** A servlet filter does not count, because it returns after the test has its response. */
+  private boolean runsMainCode(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .anyMatch(
+            frame ->
+                mainClasses.contains(frame.getClassName())
+                    && !WritingMethods.isFilter(frame.getMethodName()));
   }
 }

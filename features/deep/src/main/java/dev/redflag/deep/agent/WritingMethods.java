@@ -43,12 +43,12 @@ final class WritingMethods {
     for (Iterator<StackWalker.StackFrame> each = frames.iterator(); each.hasNext(); ) {
       StackWalker.StackFrame frame = each.next();
       Class<?> type = frame.getDeclaringClass();
-      ClassRoles.ClassRole role = roles.get(mainInterfaceOf(type));
-      if (entry != null && (role == ClassRoles.ClassRole.TEST || isFilter(frame))) {
+      ClassRoles.ClassRole role = roles.get(userClassOf(type));
+      if (entry != null && (role == ClassRoles.ClassRole.TEST || isFilter(frame.getMethodName()))) {
         break;
       } else if (role == ClassRoles.ClassRole.MAIN && !frame.getMethodName().startsWith("<")) {
         entry =
-            nameOf(mainInterfaceOf(type))
+            nameOf(userClassOf(type))
                 + '.'
                 + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
       }
@@ -57,14 +57,20 @@ final class WritingMethods {
   }
 
   /** Every request passes the project's servlet filters before it reaches its handler. */
-  private static boolean isFilter(StackWalker.StackFrame frame) {
-    return frame.getMethodName().startsWith("doFilter");
+  static boolean isFilter(String method) {
+    return method.startsWith("doFilter");
   }
 
-  /** Returns the class itself, unless it is a proxy of the JDK. */
-  private static Class<?> mainInterfaceOf(Class<?> type) {
-    return (Proxy.isProxyClass(type) && type.getInterfaces().length > 0)
-        ? type.getInterfaces()[0]
+  /** Returns the class that a proxy stands for, because a proxy may come from no file. */
+  private static Class<?> userClassOf(Class<?> type) {
+    if (Proxy.isProxyClass(type) && type.getInterfaces().length > 0) {
+      return type.getInterfaces()[0];
+    }
+    Class<?> parent = type.getSuperclass();
+    return (parent != null
+            && type.getName().startsWith(parent.getName())
+            && nameOf(type).equals(parent.getName()))
+        ? parent
         : type;
   }
 
