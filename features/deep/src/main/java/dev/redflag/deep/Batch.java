@@ -31,8 +31,16 @@ record Batch(Step step, TestClass.Launch launch, List<Task> fresh, List<Task> sp
     addFitting(fresh, now, freshEnd, now + share, chosen);
     Map<TestClass, Long> slackEnds =
         step == Step.EXPLORATION ? Map.of() : slackEnds(List.copyOf(chosen.keySet()), now + share);
+    // Other data may show a race of a method that was rehearsed, and this JVM's start is paid for.
+    long paidEnd =
+        (step != Step.REHEARSALS || chosen.isEmpty())
+            ? 0
+            : now + Math.min(share, Agenda.MARGIN * millis);
     for (Task task : spare) {
-      long end = Math.min(spareEnd - later, slackEnds.getOrDefault(task.type, Long.MAX_VALUE));
+      long end =
+          Math.min(
+              Math.max(paidEnd, spareEnd - later),
+              slackEnds.getOrDefault(task.type, Long.MAX_VALUE));
       addFitting(List.of(task), now, end, end, chosen);
     }
     return chosen;

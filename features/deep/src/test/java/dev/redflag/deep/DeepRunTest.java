@@ -220,6 +220,18 @@ class DeepRunTest {
   }
 
   @Test
+  void rehearsalsStartOnceEvenIfALaterStepCouldUseAllTheTime() throws Exception {
+    passed("A#first", 60, "WRITER create");
+    passed("A#second", 0, "WRITER create");
+    for (int i = 1; i <= 20; i++) {
+      passed("Threads#t" + i, 0, "CONCURRENT " + i);
+    }
+    execute(Map.of(Option.TWINS, "false"));
+    assertThat(repetitions).containsOnlyOnce("rows A");
+    assertThat(plans.get("rows").lastStarts()).containsOnlyKeys("A#first", "A#second");
+  }
+
+  @Test
   void aShareThatCannotCoverTheStartGoesToAnEarlierStep() throws Exception {
     passed("A#a", 1_200, "ENTERED 0 1", "WRITER join", "CONCURRENT 1");
     execute(Map.of(Option.TOTAL, "33m"));
