@@ -73,6 +73,15 @@ class ShopTests {
     }
   }
 
+  static class SalesOnAFixedPort extends Sales {
+    static ServerSocket server;
+
+    @BeforeAll
+    static void bind() throws IOException {
+      server = new ServerSocket(8080, 50, InetAddress.getLoopbackAddress());
+    }
+  }
+
   static class Requests {
     /** Sends some requests to a new server, and then waits for their answers. */
     static void request(int count, Runnable work) throws IOException {

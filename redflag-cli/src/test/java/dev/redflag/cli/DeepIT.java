@@ -149,6 +149,18 @@ class DeepIT {
   }
 
   @Test
+  void aClassThatNoWorkerCanSetUpIsExploredInPlace() throws IOException {
+    Outcome outcome = redflag("deep --seed 1 --twins=false", "SalesOnAFixedPort");
+    assertThat(outcome.stderr())
+        .contains(
+            "Exploration finished 1 of 1 test.",
+            "1. Suspected: shop.ShopTests$SalesOnAFixedPort#sellsOnce",
+            "No new JVM has confirmed this failure");
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(outcome.stderr()).containsPattern("Repeat: redflag run --explore .*--in-place");
+  }
+
+  @Test
   void aWorkerThatDiesBreaksItsStep() throws IOException {
     Outcome outcome = redflag("deep --twins=false", "Crashing");
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);

@@ -48,6 +48,11 @@ final class Agenda {
     }
   }
 
+  /** Starts no more workers for classes that have shared a JVM, and so likely an application. */
+  void exploreInPlace(TestClass.Launch launch) {
+    in(launch, tasksOf(Step.EXPLORATION)).forEach(Task::exploreInPlace);
+  }
+
   List<Task> tasksOf(Step step) {
     return tasks.stream().filter(task -> task.step == step).toList();
   }

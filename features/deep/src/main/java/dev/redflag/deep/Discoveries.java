@@ -27,7 +27,7 @@ final class Discoveries {
    *
    * @param guessed the classes that were shared without being declared thread-safe
    */
-  private record Source(Step step, OrdinaryRun origin, List<String> guessed) {}
+  private record Source(Step step, OrdinaryRun origin, List<String> guessed, boolean isInPlace) {}
 
   private final List<Run> runs = new ArrayList<>();
   private final Map<String, Source> sources = new HashMap<>();
@@ -45,7 +45,7 @@ final class Discoveries {
               : List.of();
       sources.merge(
           result.id(),
-          new Source(step, repetition.origin, guessed),
+          new Source(step, repetition.origin, guessed, repetition.isInPlace),
           (first, next) -> first.step == Step.SHARING ? next : first);
     }
     runs.add(judge(repetition, found));
@@ -129,6 +129,9 @@ final class Discoveries {
       options.put(Option.REPLAY, schedule);
     } else if (source != null) {
       options.put(source.step.option, "true");
+      if (source.isInPlace) {
+        options.put(Option.IN_PLACE, "true");
+      }
     }
     if (source != null && !source.guessed.isEmpty()) {
       String declared = origin.options.get(Option.THREAD_SAFE);

@@ -138,14 +138,18 @@ final class Repeater {
     long later = batches.stream().mapToLong(Batch::millis).sum();
     for (Batch batch : batches) {
       later -= batch.millis();
-      Map<Task, Long> lastStarts = batch.lastStarts(now(), freshEnd, spareEnd, later);
-      if (!lastStarts.isEmpty() && !isStopped()) {
-        run(lastStarts, end);
+      boolean isDue = true;
+      while (isDue && !isStopped()) {
+        Map<Task, Long> lastStarts = batch.lastStarts(now(), freshEnd, spareEnd, later);
+        if (lastStarts.isEmpty()) {
+          break;
+        }
+        isDue = run(lastStarts, end).needsTestJvm();
       }
     }
   }
 
-  private void run(Map<Task, Long> lastStarts, long end)
+  private RepetitionResult run(Map<Task, Long> lastStarts, long end)
       throws IOException, OptionException, InterruptedException {
     long start = now();
     try (Repetition repetition = new Repetition(lastStarts, end)) {
@@ -155,16 +159,19 @@ final class Repeater {
           repetition.cancel();
         }
       }
+      RepetitionResult result;
       try {
         showProgress();
         repetition.run(starter);
       } finally {
-        record(repetition, now() - start);
+        result = record(repetition, now() - start);
       }
+      return result;
     }
   }
 
-  private synchronized void record(Repetition repetition, long millis) throws IOException {
+  private synchronized RepetitionResult record(Repetition repetition, long millis)
+      throws IOException {
     current = null;
     RepetitionResult result = RepetitionResult.of(repetition, tool, !isStopped);
     discoveries.add(repetition, result.run());
@@ -176,6 +183,10 @@ final class Repeater {
       task.waiting.removeAll(result.leftOut().keySet());
     }
     result.leftOut().forEach(this::dropFromLaterSteps);
+    if (result.needsTestJvm()) {
+      agenda.exploreInPlace(repetition.launch);
+    }
+    return result;
   }
 
   private void dropFromLaterSteps(String test, RepetitionResult.Miss miss) {

@@ -58,8 +58,9 @@ final class Repetition implements AutoCloseable {
   final Map<Task, Long> lastStarts;
 
   final long graceMillis;
+  final TestClass.Launch launch;
+  final boolean isInPlace;
 
-  private final TestClass.Launch launch;
   private final SessionFolder session;
   private final long end;
   private volatile @Nullable Process process;
@@ -75,6 +76,7 @@ final class Repetition implements AutoCloseable {
     Task first = lastStarts.keySet().iterator().next();
     this.step = first.step;
     this.launch = first.type.launch;
+    this.isInPlace = first.isInPlace;
     this.origin = launch.origin();
     this.lastStarts = lastStarts;
     List<TestClass> classes =
@@ -108,6 +110,9 @@ final class Repetition implements AutoCloseable {
       long longest = SEARCH_MILLIS;
       for (Task task : lastStarts.keySet()) {
         longest = Math.max(longest, Task.searchMillis(task.type, task.waiting.iterator().next()));
+      }
+      if (isInPlace) {
+        options.put(Option.IN_PLACE, "true");
       }
       options.putIfAbsent(Option.FOR, longest / 1_000 + "s");
       options.put(Option.TOTAL, Math.max(1, millis / 1_000) + "s");

@@ -2,6 +2,7 @@ package dev.redflag.deep;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
@@ -33,9 +34,15 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut by test that has had its turn in vain, the reason
  * @param cause the first exception of a test or a class, or an empty string
  * @param hasChecked whether a test got far enough for the step to check something
+ * @param needsTestJvm whether some tests still wait, because a worker could not set them up
  */
 record RepetitionResult(
-    Run run, Set<String> finished, Map<String, Miss> leftOut, String cause, boolean hasChecked) {
+    Run run,
+    Set<String> finished,
+    Map<String, Miss> leftOut,
+    String cause,
+    boolean hasChecked,
+    boolean needsTestJvm) {
   /** Why a repeated test does not count as checked. The first one that applies is given. */
   enum Miss {
     REFUSED(
@@ -139,7 +146,19 @@ record RepetitionResult(
     Run kept = keptPartOf(run, repetition, missed, hasEnded && outcome.attached() == 0);
     boolean hasChecked = !passed.isEmpty() || hasChecked(kept);
     passed.removeAll(missed.keySet());
-    return new RepetitionResult(kept, passed, missed, cause, hasChecked);
+    boolean needsTestJvm = false;
+    for (String test : failedInWorker(run.exploration())) {
+      needsTestJvm |= missed.remove(test, Miss.NOT_EXPLORED);
+    }
+    return new RepetitionResult(kept, passed, missed, cause, hasChecked, needsTestJvm);
+  }
+
+  private static List<String> failedInWorker(@Nullable Exploration exploration) {
+    return Stream.ofNullable(exploration)
+        .flatMap(all -> all.tests().stream())
+        .filter(test -> String.valueOf(test.reason()).startsWith(ExploredTest.FAILED_IN_WORKER))
+        .map(test -> TestPlan.keyOf(test.test()))
+        .toList();
   }
 
   private static @Nullable Miss missOf(TestLog.Kind kind) {
@@ -234,28 +253,37 @@ record RepetitionResult(
                 : new Sharing(
                     0, 0, 0, sharing.classes(), null, step == Step.TWINS ? sharing.twins() : null)),
         notices,
-        step == Step.EXPLORATION ? withoutFailuresOf(missed, run.exploration()) : null,
+        step == Step.EXPLORATION
+            ? keptPartOf(run.exploration(), repetition.isInPlace, missed)
+            : null,
         run.rehearsals(),
         null);
   }
 
-  /** A test whose connection was refused can fail for that reason alone. */
-  private static @Nullable Exploration withoutFailuresOf(
-      Map<String, Miss> missed, @Nullable Exploration all) {
-    return all == null
-        ? null
-        : new Exploration(
-            all.schedules(),
-            all.distinct(),
-            all.uncontrolled(),
-            all.seed(),
-            all.failures().stream()
-                .filter(
-                    failure ->
-                        missed.get(TestPlan.keyOf(String.valueOf(failure.test()))) != Miss.REFUSED)
-                .toList(),
-            all.raceSchedules(),
-            all.tests());
+  /**
+   * Drops the failures that no schedule has caused: that of a test whose connection was refused,
+   * and in place that of a test which fails without the scheduler too.
+   */
+  private static @Nullable Exploration keptPartOf(
+      @Nullable Exploration all, boolean isInPlace, Map<String, Miss> missed) {
+    if (all == null) {
+      return null;
+    }
+    List<Failure> kept = new ArrayList<>();
+    for (Failure failure : all.failures()) {
+      Miss miss = missed.get(TestPlan.keyOf(String.valueOf(failure.test())));
+      if (miss != Miss.REFUSED && !(isInPlace && miss == Miss.FAILED)) {
+        kept.add(isInPlace ? Suspicions.ofSearchInPlace(failure) : failure);
+      }
+    }
+    return new Exploration(
+        all.schedules(),
+        all.distinct(),
+        all.uncontrolled(),
+        all.seed(),
+        kept,
+        all.raceSchedules(),
+        all.tests());
   }
 
   /** Returns true if the step has run a test's code, even if that test then failed. */

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Frames;
@@ -59,6 +60,14 @@ final class Suspicions {
                 finding.kind().isRace()
                     ? "and this becomes a proved race"
                     : "and twins report this too"));
+  }
+
+  /** Returns a failure that may be due to what earlier schedules have left in its JVM. */
+  static Failure ofSearchInPlace(Failure failure) {
+    return failure.suspected()
+        ? failure
+        : failure.asSuspected(
+            "No new JVM has confirmed this failure, because a worker could not set up these tests.");
   }
 
   /** A suspected finding with evidence awaits its confirmation, even with fail-on-suspected. */

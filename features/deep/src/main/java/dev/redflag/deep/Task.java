@@ -37,7 +37,10 @@ final class Task {
   final Set<?> covers;
 
   /** An estimate of the time, without the start of a JVM. */
-  final long millis;
+  long millis;
+
+  /** Whether the test is explored in the JVM of the repetition, and not in a worker. */
+  boolean isInPlace;
 
   /** Whether a test has finished its turn, so that the task has covered something. */
   boolean hasRun;
@@ -121,6 +124,12 @@ final class Task {
     return Math.min(
         MAX_SEARCH_MILLIS,
         Math.max(MIN_SEARCH_MILLIS, MIN_SCHEDULES * type.tests.getOrDefault(test, 0L)));
+  }
+
+  /** Plans the search in place, where it needs no second start. */
+  void exploreInPlace() {
+    isInPlace = true;
+    millis -= type.startMillis();
   }
 
   /** Returns the value of what the tests reach, and no earlier ones have. */

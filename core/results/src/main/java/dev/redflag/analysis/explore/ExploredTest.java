@@ -35,6 +35,9 @@ public record ExploredTest(
   /** The reason for a subject all of whose schedules were given up. */
   public static final String NONE_ENDED = "no schedule ended within its limits";
 
+  /** The start of the reason for a test that only the test JVM can set up. */
+  public static final String FAILED_IN_WORKER = "its class failed in a worker JVM";
+
   /** Why a search stopped. If several searches are added up, the first kind counts. */
   public enum Stopped implements Keyed {
     FAILURE,

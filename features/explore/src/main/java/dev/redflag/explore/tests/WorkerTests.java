@@ -4,6 +4,7 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestNode;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.search.CapturedOutput;
 import dev.redflag.explore.tests.ControlledTests.Admission;
@@ -93,7 +94,7 @@ public final class WorkerTests extends ControlledTests {
     String reason =
         failure == null
             ? "a worker JVM did not reach it"
-            : "its class failed in a worker JVM (" + describe(failure) + ")";
+            : ExploredTest.FAILED_IN_WORKER + " (" + describe(failure) + ")";
     while (wanted().className().equals(runningClass)) {
       answer(current -> channel.refuse(current, state, wanted().name(), reason));
     }
