@@ -126,7 +126,7 @@ class RowsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.redflag.testkit.Jdk#all")
+  @MethodSource("dev.redflag.testkit.jvm.Jdk#all")
   void aRehearsedCallRunsAsTheSubjectOfJaas(Jdk jdk) throws IOException {
     Outcome outcome = run(jdk, "--rows", JUPITER + "LoggedIn");
     assertStatus(outcome, 66);
