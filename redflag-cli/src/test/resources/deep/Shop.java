@@ -29,6 +29,27 @@ public class Shop {
     }
   }
 
+  /** Nothing declares that threads share it. Its methods take two locks in opposite orders. */
+  public static class Stock {
+    private final java.util.Queue<String> items =
+        new java.util.concurrent.ConcurrentLinkedQueue<>();
+    private final Object shelf = new Object();
+
+    synchronized void put(String item) {
+      synchronized (shelf) {
+        items.add(item);
+      }
+    }
+
+    void take() {
+      synchronized (shelf) {
+        synchronized (this) {
+          items.poll();
+        }
+      }
+    }
+  }
+
   /** Runs some work inside main code. */
   public static void serve(Runnable work) {
     work.run();

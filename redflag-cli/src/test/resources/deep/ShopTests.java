@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -79,6 +80,22 @@ class ShopTests {
     @BeforeAll
     static void bind() throws IOException {
       server = new ServerSocket(8080, 50, InetAddress.getLoopbackAddress());
+    }
+  }
+
+  static class Stocking {
+    /** Keeps twins from a real deadlock, without ordering them for the detector. */
+    static final AtomicBoolean IS_BUSY = new AtomicBoolean();
+
+    @Test
+    void putsAndTakes() {
+      Shop.Stock stock = new Shop.Stock();
+      while (!IS_BUSY.weakCompareAndSetPlain(false, true)) {
+        Thread.yield();
+      }
+      stock.put("tea");
+      stock.take();
+      IS_BUSY.setOpaque(false);
     }
   }
 

@@ -161,6 +161,18 @@ class DeepIT {
   }
 
   @Test
+  void aDeadlockOfAGuessedSharingNamesItsMethodsAndDoesNotFail() throws IOException {
+    Outcome outcome = redflag("deep", "Stocking");
+    assertThat(outcome.stderr())
+        .containsSubsequence(
+            "1. Suspected: ",
+            "The locks are taken in shop.Shop$Stock.put, shop.Shop$Stock.take.",
+            "threadSafe=shop.Shop$Stock")
+        .doesNotContainPattern("No test shared.*Stock");
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+  }
+
+  @Test
   void aWorkerThatDiesBreaksItsStep() throws IOException {
     Outcome outcome = redflag("deep --twins=false", "Crashing");
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);

@@ -83,10 +83,17 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     List<String> limits = new ArrayList<>(omissions.stream().map(Notice::text).toList());
     Sharing sharing = run.coverage().sharing();
     addShortSearches(limits);
+    List<String> guessed =
+        run.findings().stream()
+            .flatMap(finding -> Stream.ofNullable(origins.guessedClassOf(finding)))
+            .toList();
     List<String> untested =
         sharing == null
             ? List.of()
-            : sharing.untested().stream().map(Sharing.ProjectClass::name).toList();
+            : sharing.untested().stream()
+                .map(Sharing.ProjectClass::name)
+                .filter(name -> !guessed.contains(name))
+                .toList();
     if (!untested.isEmpty()) {
       limits.add(
           "no test shared "
@@ -153,6 +160,10 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     String shown =
         sentence.length() <= MAX_SENTENCE ? sentence : sentence.substring(0, MAX_SENTENCE) + "..";
     List<String> sentences = new ArrayList<>(List.of(capitalized(shown) + "."));
+    if (Entries.isDeadlock(result)) {
+      sentences.add(
+          "The locks are taken in " + String.join(", ", Entries.lockingMethodsOf(result)) + ".");
+    }
     if (result instanceof Failure failure && failure.suspected()) {
       sentences.addAll(failure.notes());
     } else if (result instanceof Finding finding && finding.context().doubt() != null) {

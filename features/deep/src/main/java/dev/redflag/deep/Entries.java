@@ -96,7 +96,7 @@ final class Entries {
     return result instanceof Failure failure && failure.isOnlyLate();
   }
 
-  private static boolean isDeadlock(Result result) {
+  static boolean isDeadlock(Result result) {
     return result instanceof Finding finding && finding.kind() == Finding.Kind.DEADLOCK;
   }
 
@@ -116,6 +116,11 @@ final class Entries {
     List<String> causes = new ArrayList<>();
     if (result instanceof Failure failure) {
       causes.add("failure " + failure.baselineId());
+      if (failure.kind() == Failure.Kind.HANG) {
+        run.findings().stream()
+            .filter(finding -> predicts(finding, failure))
+            .forEach(finding -> causes.addAll(causesOf(finding, run)));
+      }
       Failure.Margin margin = failure.margin();
       if (margin != null && failure.isOnlyLate() && !margin.location().isEmpty()) {
         causes.add("stall " + margin.location());
@@ -136,6 +141,22 @@ final class Entries {
       causes.add("statements " + List.of(race.table(), check, sitesOf(race)));
     }
     return causes;
+  }
+
+  /** Returns true if the blocked threads of a hang are in all methods of a possible deadlock. */
+  private static boolean predicts(Finding finding, Failure hang) {
+    String stacks = String.join("\n", hang.details());
+    return isDeadlock(finding)
+        && lockingMethodsOf(finding).stream().allMatch(method -> stacks.contains(method + '('));
+  }
+
+  /** Returns the methods in which the threads of a deadlock take their locks. */
+  static List<String> lockingMethodsOf(Result deadlock) {
+    return deadlock.lanes().stream()
+        .map(lane -> lane.location().split("\\(", 2)[0])
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** A controller and the service that it calls run the same statements, but commit elsewhere. */

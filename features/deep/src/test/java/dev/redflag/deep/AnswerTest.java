@@ -20,6 +20,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AnswerTest {
@@ -87,6 +88,84 @@ class AnswerTest {
 
     assertThat(Entries.of(run, FailurePolicy.ALL))
         .containsExactly(failures.get(2), failures.get(0));
+  }
+
+  private static Finding deadlock(String... methods) {
+    List<FindingAccess> locks =
+        Stream.of(methods)
+            .map(method -> List.of(method + "(Any.java:1)"))
+            .map(
+                stack ->
+                    new FindingAccess(
+                        true,
+                        "main",
+                        List.of(),
+                        true,
+                        stack,
+                        true,
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        AccessContext.UNKNOWN))
+            .toList();
+    FindingContext context =
+        new FindingContext(FindingContext.Origin.PROJECT, null, null, List.of(), null, "possible");
+    return new Finding(
+        methods[1],
+        methods[1],
+        Finding.Kind.DEADLOCK,
+        -1,
+        Finding.Confidence.SUSPECTED,
+        0,
+        null,
+        RaceClass.UNORDERED,
+        null,
+        1,
+        1,
+        null,
+        false,
+        locks.get(0),
+        locks.get(1),
+        context);
+  }
+
+  @Test
+  void aHangStandsOnlyForTheDeadlockOfItsOwnMethods() {
+    List<String> stacks = List.of("    at Pool.give(Pool.java:3)", "    at Job.end(Job.java:5)");
+    Failure hang =
+        new Failure(
+            "id",
+            Failure.Kind.HANG,
+            "A#a",
+            "hangs",
+            "",
+            stacks,
+            null,
+            false,
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            false,
+            Failure.Names.NONE,
+            null);
+    Finding other = deadlock("Pool.give", "Log.write");
+    Exploration exploration = new Exploration(0, 0, 0, 0, List.of(hang), Map.of(), List.of());
+    Run run =
+        new Run(
+            new Tool("0", "", ""),
+            List.of(deadlock("Pool.give", "Job.end"), other),
+            Coverage.NONE,
+            List.of(),
+            exploration,
+            null,
+            null);
+
+    assertThat(Entries.of(run, FailurePolicy.ALL)).containsExactly(hang, other);
   }
 
   private static RowRace extraRow(String method, String check) {
