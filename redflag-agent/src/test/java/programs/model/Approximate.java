@@ -55,6 +55,7 @@ public class Approximate {
     suspectedAccessOrder();
     racyAccessOrder();
     suspectedFinalArray();
+    suspectedInheritedFinal();
     racyPlainArray();
     suspectedSecondValidation();
   }
@@ -138,6 +139,31 @@ public class Approximate {
   static void suspectedFinalArray() throws Exception {
     AtomicReference<Frozen> slot = new AtomicReference<>();
     inTurn(() -> slot.setOpaque(new Frozen()), () -> use(slot.getOpaque().cells[0]));
+  }
+
+  static class Codes {
+    final Map<String, Integer> byName;
+
+    Codes(Map<String, Integer> byName) {
+      this.byName = byName;
+    }
+  }
+
+  static final class StatusCodes extends Codes {
+    StatusCodes() {
+      super(all());
+    }
+
+    static Map<String, Integer> all() {
+      Map<String, Integer> all = new LinkedHashMap<>();
+      all.put("open", 1);
+      return all;
+    }
+  }
+
+  static void suspectedInheritedFinal() throws Exception {
+    AtomicReference<Codes> slot = new AtomicReference<>();
+    inTurn(() -> slot.setOpaque(new StatusCodes()), () -> slot.getOpaque().byName.get("open"));
   }
 
   static void racyPlainArray() throws Exception {

@@ -65,6 +65,7 @@ class SuspectedIT {
             "suspectedPutAll",
             "suspectedAccessOrder",
             "suspectedFinalArray",
+            "suspectedInheritedFinal",
             "suspectedSecondValidation");
     assertThat(scenarios(run, "proved"))
         .containsExactlyInAnyOrder(

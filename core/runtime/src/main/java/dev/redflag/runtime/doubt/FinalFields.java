@@ -56,6 +56,12 @@ public final class FinalFields {
           return className.concat(".").concat(field.name());
         }
       }
+      // The constructor may pass the data to that of its superclass.
+      String parent = record.superName;
+      String inherited = parent == null ? null : finalFieldFor(parent.replace('/', '.'), type);
+      if (inherited != null) {
+        return inherited;
+      }
     }
     return null;
   }
