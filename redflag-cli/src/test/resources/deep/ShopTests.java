@@ -83,6 +83,20 @@ class ShopTests {
     }
   }
 
+  static class NeverStopping extends SalesOnAFixedPort {
+    @AfterAll
+    static void stop() throws IOException {
+      if (server == null) {
+        return; // This is a worker.
+      }
+      log("stop");
+      // The third test JVM explores in place.
+      if (Files.readAllLines(Path.of("calls.txt")).stream().filter("stop"::equals).count() == 3) {
+        new Semaphore(0).acquireUninterruptibly();
+      }
+    }
+  }
+
   static class Stocking {
     /** Keeps twins from a real deadlock, without ordering them for the detector. */
     static final AtomicBoolean IS_BUSY = new AtomicBoolean();

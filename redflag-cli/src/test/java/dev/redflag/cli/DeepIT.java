@@ -173,6 +173,14 @@ class DeepIT {
   }
 
   @Test
+  void theTotalIsNotSpentOnAnApplicationThatNeverStopsInPlace() throws IOException {
+    Outcome outcome = redflag("deep --seed 1 --total 10h --twins=false", "NeverStopping");
+    assertThat(calls()).filteredOn("stop"::equals).hasSize(3);
+    assertThat(outcome.stderr()).contains("Exploration finished 1 of 1 test.", "1. Suspected: ");
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+  }
+
+  @Test
   void aWorkerThatDiesBreaksItsStep() throws IOException {
     Outcome outcome = redflag("deep --twins=false", "Crashing");
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);

@@ -71,7 +71,9 @@ final class DeepJvm {
     if (launch == null) {
       JvmEnd.beforeReport(this::requireTest);
     } else {
-      AgentMain.install(new RepeatedTests(launch, watch, run.context().tests()));
+      AgentMain.install(
+          new RepeatedTests(
+              launch, watch, run.context().tests(), run.options().explore().inPlace()));
     }
   }
 

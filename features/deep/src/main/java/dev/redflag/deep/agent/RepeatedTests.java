@@ -10,12 +10,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The main program of a repetition: it runs the planned classes, and stops a test that hangs. */
-record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests)
+record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests, boolean isInPlace)
     implements Runnable {
   private static final long POLL_MILLIS = 200;
 
   /** The time for the tear-down of a test that was interrupted. */
   private static final long TEAR_DOWN_MILLIS = 5_000;
+
+  /** An application may never stop if a schedule in its own JVM has aborted one of its threads. */
+  private static final long SHUTDOWN_IN_PLACE_MILLIS = 30_000;
 
   @Override
   public void run() {
@@ -49,11 +52,17 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
 
   private boolean supervise(Thread main) {
     Optional<ProcessHandle> parent = ProcessHandle.current().parent();
+    long shutdownMillis = 0;
     while (System.currentTimeMillis() < launch.end()
+        && shutdownMillis < SHUTDOWN_IN_PLACE_MILLIS
         && parent.map(ProcessHandle::isAlive).orElse(true)) {
       pause(POLL_MILLIS);
+      shutdownMillis =
+          (isInPlace && watch.hasOnlyTearDownsLeft()) ? shutdownMillis + POLL_MILLIS : 0;
     }
-    watch.stop();
+    if (shutdownMillis == 0) {
+      watch.stop();
+    }
     tests.abandonRunningTests();
     main.interrupt();
     pause(TEAR_DOWN_MILLIS);

@@ -43,6 +43,7 @@ final class TestWatch implements TestObserver {
   /** A class that was set up gets its tear-down, even after its time. */
   private final Set<String> admittedClasses = new HashSet<>();
 
+  private final Set<String> ended = new HashSet<>();
   private String lastClass = "";
   private long lastEnd = now();
   private boolean hasStartedTest;
@@ -61,6 +62,15 @@ final class TestWatch implements TestObserver {
 
   synchronized boolean hasStartedTest() {
     return hasStartedTest;
+  }
+
+  /** Returns true if every planned test has ended or is out of time, and none is running. */
+  synchronized boolean hasOnlyTearDownsLeft() {
+    return plan != null
+        && hasStartedTest
+        && running.keySet().stream().noneMatch(TestCase::isRunningTest)
+        && plan.lastStarts().entrySet().stream()
+            .allMatch(test -> ended.contains(test.getKey()) || now() > test.getValue());
   }
 
   /** Logs what is running, and lets no further test start. */
@@ -145,6 +155,7 @@ final class TestWatch implements TestObserver {
     }
     if (isTest) {
       lastEnd = now();
+      ended.add(key);
       logEntries(key, test.contacts);
     }
   }
