@@ -193,7 +193,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         result instanceof Finding finding
             ? finding.accesses().stream()
                 .flatMap(access -> Stream.ofNullable(access.context().projectFrame()))
-            : Stream.empty();
+            : callersOfLibrary(result);
     Stream<String> ofLanes = result.lanes().stream().flatMap(lane -> lane.stack().stream());
     return Stream.of(ofProject, Stream.of(result.location()), ofLanes)
         .flatMap(Function.identity())
@@ -205,6 +205,18 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
                     && !ASSERTION_LIBRARIES.match(frame))
         .findFirst()
         .orElse("");
+  }
+
+  /** Returns the frames of a failure whose trace omits its location, as it does a library's. */
+  private static Stream<String> callersOfLibrary(Result result) {
+    List<String> details = result instanceof Failure failure ? failure.details() : List.of();
+    List<String> frames =
+        details.stream()
+            .map(String::strip)
+            .filter(line -> line.startsWith("at "))
+            .map(line -> line.substring("at ".length()))
+            .toList();
+    return frames.contains(result.location()) ? Stream.empty() : frames.stream();
   }
 
   private void addDependencies(List<String> lines) {

@@ -90,6 +90,40 @@ class AnswerTest {
         .containsExactly(failures.get(2), failures.get(0));
   }
 
+  @Test
+  void aFailureInsideALibraryPointsAtItsCaller() {
+    List<String> trace =
+        List.of(
+            "    at sun.nio.ch.Net.poll(Net.java:1)",
+            "    at com.acme.ApiTest.get(ApiTest.java:5)");
+    Failure failure =
+        new Failure(
+            "id",
+            Failure.Kind.EXCEPTION,
+            "A#a",
+            "fails",
+            "org.http.Client.read(Client.java:9)",
+            trace,
+            null,
+            false,
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            false,
+            Failure.Names.NONE,
+            null);
+    Exploration exploration = new Exploration(0, 0, 0, 0, List.of(failure), Map.of(), List.of());
+    Run run =
+        new Run(
+            new Tool("0", "", ""), List.of(), Coverage.NONE, List.of(), exploration, null, null);
+
+    assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
+        .contains("at com.acme.ApiTest.get(")
+        .doesNotContain("org.http");
+  }
+
   private static Finding deadlock(String... methods) {
     List<FindingAccess> locks =
         Stream.of(methods)
