@@ -33,9 +33,10 @@ public final class JvmHook {
   private static @Nullable Thread testThread;
 
   /** The thread that has entered the project's code last, until two threads have overlapped. */
-  private static volatile @Nullable Thread latestThread;
+  private static @Nullable Thread latestThread;
 
-  private static volatile boolean hasOverlapped;
+  /** Every method of the project reads this and the previous field, so neither is volatile. */
+  private static boolean hasOverlapped;
 
   private JvmHook() {}
 

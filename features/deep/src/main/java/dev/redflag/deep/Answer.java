@@ -207,7 +207,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         .orElse("");
   }
 
-  /** Returns the frames of a failure whose trace omits its location, as it does a library's. */
+  /**
+   * Returns the stack trace of a failure inside a library. That trace omits the library's frames.
+   */
   private static Stream<String> callersOfLibrary(Result result) {
     List<String> details = result instanceof Failure failure ? failure.details() : List.of();
     List<String> frames =

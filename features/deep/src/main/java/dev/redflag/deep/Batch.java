@@ -9,7 +9,8 @@ import java.util.Map;
  * The tasks of one step that share a JVM.
  *
  * @param fresh the tasks that cover something new, with the most per second first
- * @param spare the others, which get only the time that no fresh task needs
+ * @param spare the others, which get the time that no fresh task needs, and in rehearsals also the
+ *     margin of the estimate
  * @param millis the estimated time of the fresh tasks that fit into the step's share, with the
  *     start
  */

@@ -3,6 +3,7 @@ package dev.redflag.deep;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
@@ -116,18 +117,13 @@ final class Entries {
     List<String> causes = new ArrayList<>();
     if (result instanceof Failure failure) {
       causes.add("failure " + failure.baselineId());
-      if (failure.kind() == Failure.Kind.HANG) {
-        run.findings().stream()
-            .filter(finding -> predicts(finding, failure))
-            .forEach(finding -> causes.addAll(causesOf(finding, run)));
-      }
       Failure.Margin margin = failure.margin();
       if (margin != null && failure.isOnlyLate() && !margin.location().isEmpty()) {
         causes.add("stall " + margin.location());
       }
       run.findings().stream()
-          .filter(race -> failure.message().equals(Evidence.of(race).harm()))
-          .forEach(race -> causes.addAll(causesOf(race, run)));
+          .filter(finding -> explains(finding, failure))
+          .forEach(finding -> causes.addAll(causesOf(finding, run)));
     } else if (result instanceof Finding finding) {
       causes.add("variable " + RaceGroup.subject(finding));
       causes.add("problem " + Problem.of(finding));
@@ -143,17 +139,23 @@ final class Entries {
     return causes;
   }
 
-  /** Returns true if the blocked threads of a hang are in all methods of a possible deadlock. */
-  private static boolean predicts(Finding finding, Failure hang) {
-    String stacks = String.join("\n", hang.details());
-    return isDeadlock(finding)
-        && lockingMethodsOf(finding).stream().allMatch(method -> stacks.contains(method + '('));
+  /**
+   * Returns true if a failure is the harm of a finding, or a hang in all methods of its deadlock.
+   */
+  private static boolean explains(Finding finding, Failure failure) {
+    if (failure.message().equals(Evidence.of(finding).harm())) {
+      return true;
+    } else if (failure.kind() != Failure.Kind.HANG || !isDeadlock(finding)) {
+      return false;
+    }
+    String stacks = String.join("\n", failure.details());
+    return lockingMethodsOf(finding).stream().allMatch(method -> stacks.contains(method + '('));
   }
 
   /** Returns the methods in which the threads of a deadlock take their locks. */
   static List<String> lockingMethodsOf(Result deadlock) {
     return deadlock.lanes().stream()
-        .map(lane -> lane.location().split("\\(", 2)[0])
+        .map(lane -> Frames.method(lane.location()))
         .distinct()
         .sorted()
         .toList();

@@ -20,7 +20,6 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AnswerTest {
@@ -56,14 +55,15 @@ class AnswerTest {
         .isEqualTo("\nFound no bug to report in what was checked.\n\n");
   }
 
-  private static Failure suspected(String test, Failure.Margin margin) {
+  private static Failure failure(
+      String test, Failure.Kind kind, String location, List<String> trace, Failure.Margin margin) {
     return new Failure(
         test,
-        Failure.Kind.EXCEPTION,
+        kind,
         test,
         "fails",
-        "",
-        List.of(),
+        location,
+        trace,
         null,
         false,
         List.of(),
@@ -71,9 +71,19 @@ class AnswerTest {
         null,
         List.of(),
         List.of(),
-        true,
+        false,
         Failure.Names.NONE,
         margin);
+  }
+
+  private static Failure suspected(String test, Failure.Margin margin) {
+    return failure(test, Failure.Kind.EXCEPTION, "", List.of(), margin).asSuspected("Unconfirmed.");
+  }
+
+  private static Run runWith(List<Failure> all, Finding... findings) {
+    Exploration explored = new Exploration(0, 0, 0, 0, all, Map.of(), List.of());
+    return new Run(
+        new Tool("0", "", ""), List.of(findings), Coverage.NONE, List.of(), explored, null, null);
   }
 
   @Test
@@ -81,10 +91,7 @@ class AnswerTest {
     Failure.Margin stall = new Failure.Margin(1_000, "mailer", "Mail.send(Mail.java:7)");
     List<Failure> failures =
         List.of(suspected("A#a", stall), suspected("A#b", stall), suspected("B#c", null));
-    Exploration exploration = new Exploration(0, 0, 0, 0, failures, Map.of(), List.of());
-    Run run =
-        new Run(
-            new Tool("0", "", ""), List.of(), Coverage.NONE, List.of(), exploration, null, null);
+    Run run = runWith(failures);
 
     assertThat(Entries.of(run, FailurePolicy.ALL))
         .containsExactly(failures.get(2), failures.get(0));
@@ -96,61 +103,40 @@ class AnswerTest {
         List.of(
             "    at sun.nio.ch.Net.poll(Net.java:1)",
             "    at com.acme.ApiTest.get(ApiTest.java:5)");
-    Failure failure =
-        new Failure(
-            "id",
-            Failure.Kind.EXCEPTION,
-            "A#a",
-            "fails",
-            "org.http.Client.read(Client.java:9)",
-            trace,
-            null,
-            false,
-            List.of(),
-            List.of(),
-            null,
-            List.of(),
-            List.of(),
-            false,
-            Failure.Names.NONE,
-            null);
-    Exploration exploration = new Exploration(0, 0, 0, 0, List.of(failure), Map.of(), List.of());
-    Run run =
-        new Run(
-            new Tool("0", "", ""), List.of(), Coverage.NONE, List.of(), exploration, null, null);
+    String location = "org.http.Client.read(Client.java:9)";
+    Run run = runWith(List.of(failure("A#a", Failure.Kind.EXCEPTION, location, trace, null)));
 
     assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
         .contains("at com.acme.ApiTest.get(")
         .doesNotContain("org.http");
   }
 
-  private static Finding deadlock(String... methods) {
-    List<FindingAccess> locks =
-        Stream.of(methods)
-            .map(method -> List.of(method + "(Any.java:1)"))
-            .map(
-                stack ->
-                    new FindingAccess(
-                        true,
-                        "main",
-                        List.of(),
-                        true,
-                        stack,
-                        true,
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        AccessContext.UNKNOWN))
-            .toList();
+  private static FindingAccess accessIn(String method) {
+    List<String> stack = List.of(method + "(Any.java:1)");
+    return new FindingAccess(
+        true,
+        "main",
+        List.of(),
+        true,
+        stack,
+        true,
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        AccessContext.UNKNOWN);
+  }
+
+  private static Finding finding(
+      Finding.Kind kind, String variable, String doubt, String method, String otherMethod) {
     FindingContext context =
-        new FindingContext(FindingContext.Origin.PROJECT, null, null, List.of(), null, "possible");
+        new FindingContext(FindingContext.Origin.PROJECT, null, null, List.of(), null, doubt);
     return new Finding(
-        methods[1],
-        methods[1],
-        Finding.Kind.DEADLOCK,
+        variable,
+        variable,
+        kind,
         -1,
         Finding.Confidence.SUSPECTED,
         0,
@@ -161,43 +147,21 @@ class AnswerTest {
         1,
         null,
         false,
-        locks.get(0),
-        locks.get(1),
+        accessIn(method),
+        accessIn(otherMethod),
         context);
+  }
+
+  private static Finding deadlock(String method, String otherMethod) {
+    return finding(Finding.Kind.DEADLOCK, otherMethod, "possible", method, otherMethod);
   }
 
   @Test
   void aHangStandsOnlyForTheDeadlockOfItsOwnMethods() {
     List<String> stacks = List.of("    at Pool.give(Pool.java:3)", "    at Job.end(Job.java:5)");
-    Failure hang =
-        new Failure(
-            "id",
-            Failure.Kind.HANG,
-            "A#a",
-            "hangs",
-            "",
-            stacks,
-            null,
-            false,
-            List.of(),
-            List.of(),
-            null,
-            List.of(),
-            List.of(),
-            false,
-            Failure.Names.NONE,
-            null);
+    Failure hang = failure("A#a", Failure.Kind.HANG, "", stacks, null);
     Finding other = deadlock("Pool.give", "Log.write");
-    Exploration exploration = new Exploration(0, 0, 0, 0, List.of(hang), Map.of(), List.of());
-    Run run =
-        new Run(
-            new Tool("0", "", ""),
-            List.of(deadlock("Pool.give", "Job.end"), other),
-            Coverage.NONE,
-            List.of(),
-            exploration,
-            null,
-            null);
+    Run run = runWith(List.of(hang), deadlock("Pool.give", "Job.end"), other);
 
     assertThat(Entries.of(run, FailurePolicy.ALL)).containsExactly(hang, other);
   }
@@ -256,42 +220,7 @@ class AnswerTest {
   @Test
   void aSuspectedDataRaceGivesItsReason() {
     String doubt = "Native code may order the accesses.";
-    List<String> stack = List.of("Cart.add(Cart.java:3)");
-    FindingAccess access =
-        new FindingAccess(
-            true,
-            "main",
-            List.of(),
-            true,
-            stack,
-            true,
-            List.of(),
-            null,
-            null,
-            null,
-            null,
-            null,
-            AccessContext.UNKNOWN);
-    FindingContext context =
-        new FindingContext(FindingContext.Origin.PROJECT, null, null, List.of(), null, doubt);
-    Finding race =
-        new Finding(
-            "0123456789abcdef",
-            "Cart.total",
-            Finding.Kind.FIELD,
-            -1,
-            Finding.Confidence.SUSPECTED,
-            0,
-            null,
-            RaceClass.UNORDERED,
-            null,
-            1,
-            1,
-            null,
-            false,
-            access,
-            access,
-            context);
+    Finding race = finding(Finding.Kind.FIELD, "Cart.total", doubt, "Cart.add", "Cart.add");
     Run run = new Run(new Tool("0", "", ""), List.of(race), Coverage.NONE);
 
     assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
