@@ -59,6 +59,8 @@
                 <java classname="org.openjdk.jcstress.Main" classpathref="maven.compile.classpath"
                       dir="${project.build.directory}" fork="true" failonerror="true">
                   <arg line="${jcstress.options}"/>
+                  <!-- Each sample of BoundSiteIsComplete keeps a bound site. This heap holds all 2^22 of them. -->
+                  <arg line="-hs 1024"/>
                   <arg value="-jvmArgsPrepend"/>
                   <arg value="--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED"/>
                 </java>
