@@ -171,6 +171,7 @@ public final class SiteBindings {
     STATICS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = null;
     USED_CLASSES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = 0;
     SYNCS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = 0;
+    SIDES[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = 0;
     SLOTS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK] = Slot.UNTRACKED;
   }
 

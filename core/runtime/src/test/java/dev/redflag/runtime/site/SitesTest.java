@@ -7,6 +7,7 @@ import dev.redflag.runtime.shadow.Garbage;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.Sweeper;
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -189,6 +190,24 @@ class SitesTest {
     assertThat(Sites.site(site).frame()).hasToString("p.Gone.run(Gone.java:7)");
     assertThat(Sites.site(site).owner()).isNull();
     assertThat(SiteBindings.slot(site)).isEqualTo(Slot.UNTRACKED);
+  }
+
+  @Test
+  void aFreedIdKeepsNoOffsetForItsNextSite() {
+    ClassLoader loader = new Hostile();
+    ClassRecord user = ClassRecords.register("p.User", loader, new FieldRecord[0], null, 0, null);
+    String owner = Woven.class.getName();
+    int site =
+        Sites.register(new Site("p.User", "m", null, 1, 0, user, owner, "count", "I", false));
+    SiteBindings.binding(site, new Woven());
+    assertThat(SiteBindings.sideOffset(site)).isPositive();
+    Reference.reachabilityFence(loader);
+    user = null;
+    loader = null;
+    Garbage.collect();
+    Sweeper.sweep();
+    site(Woven.class, "count", false); // A registration frees the ids of unloaded classes.
+    assertThat(SiteBindings.sideOffset(site)).isZero();
   }
 
   @Test
