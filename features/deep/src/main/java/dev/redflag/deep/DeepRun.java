@@ -125,9 +125,12 @@ public final class DeepRun implements AutoCloseable {
     synchronized (turn) {
       readAll();
       scan(scanner);
-      if (suites.stream().allMatch(suite -> suite.countTests() == 0)) {
+      if (!hasFailedTest() && suites.stream().allMatch(suite -> suite.countTests() == 0)) {
         addFault(
             "nothing was repeated, because the agent saw no test of JUnit or TestNG. To check the classes without tests, run the scan alone.");
+      } else if (suites.stream().noneMatch(suite -> suite.hasPassedTest)) {
+        addFault(
+            "nothing was repeated, because every test failed or skipped itself in the ordinary run. Make the tests pass first.");
       } else if (OrdinaryRun.hasUnmatchedExclusion(suites, tool)) {
         addFault(
             "nothing was repeated, because a pattern that matches no test may be meant for one that must run only once. Correct or remove it, or include the module of its test.");

@@ -52,6 +52,7 @@ final class OrdinaryRun {
   final Set<String> leavingMachine = new HashSet<>();
 
   final boolean hasFailure;
+  final boolean hasPassedTest;
 
   private final Path logs;
   private final Map<String, RecordedJvm> jvms = new HashMap<>();
@@ -72,6 +73,7 @@ final class OrdinaryRun {
     this.options = OptionReader.readSession(suite.directory());
     List<TestLog.Line> lines = TestLog.readAll(logs);
     this.hasFailure = lines.stream().anyMatch(line -> line.kind() == TestLog.Kind.FAILED);
+    this.hasPassedTest = lines.stream().anyMatch(line -> line.kind() == TestLog.Kind.PASSED);
     addClasses(lines);
     leaveOutExcluded();
     lines.forEach(line -> leaveOutAfter(line, omissions));

@@ -33,6 +33,8 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The plan of a deep run and its accounts, with repetitions that start no JVM. */
 class DeepRunTest {
@@ -278,6 +280,18 @@ class DeepRunTest {
     Run run = execute(Map.of());
     assertThat(repetitions).isEmpty();
     assertThat(run.notices()).noneMatch(notice -> notice.kind() == Notice.Kind.INCOMPLETE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FAILED\tA#a\t", "ABORTED\tA#a\t", "FAILED\tA\t"})
+  void aRunInWhichNoTestPassedDoesNotPass(String end) throws Exception {
+    if (end.contains("#")) {
+      log.add("ORIGIN\tA#a\tJUPITER junit-jupiter A");
+    }
+    log.add(end);
+    Run run = execute(Map.of());
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.INCOMPLETE);
+    assertThat(answer).contains("every test failed or skipped itself in the ordinary run");
   }
 
   @Test
