@@ -115,7 +115,7 @@ public final class BuildResult {
   public String writeAnswer(
       DeepBuild deep, String scanCommand, Path directory, List<Path> sourceRoots, Path project)
       throws BuildException {
-    Digest digest = deep.run().answer(run, options.policy(), scanCommand);
+    Digest digest = deep.run().answer(reportedRun(), options.policy(), scanCommand);
     writeReport(directory, digest, sourceRoots, project);
     Path file =
         writeReport(directory.resolve(DeepBuild.KEPT), digest, sourceRoots, project)
@@ -142,6 +142,12 @@ public final class BuildResult {
 
   private boolean isBlank() {
     return empty && run.scan() == null;
+  }
+
+  private Run reportedRun() {
+    return isBlank()
+        ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
+        : run;
   }
 
   /** Returns this result for a build that is still running. */
@@ -275,13 +281,9 @@ public final class BuildResult {
       throws BuildException {
     try {
       List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
-      Run reported =
-          isBlank()
-              ? run.withNotice(Notice.Kind.NOTHING_CHECKED, "no test ran, so nothing was checked.")
-              : run;
       keepSchedules(run, options);
       ReportFolder.write(
-          reported, digest, options.policy(), SourceRoots.of(roots, project), directory);
+          reportedRun(), digest, options.policy(), SourceRoots.of(roots, project), directory);
       boolean partial =
           isBlank() || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
       if (partial && passes()) {

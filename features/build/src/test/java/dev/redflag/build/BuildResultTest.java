@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.redflag.deep.DeepOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,16 @@ class BuildResultTest {
     assertThat(project.resolve("redflag.sarif")).doesNotExist();
     assertThat(result.withoutTests("")).contains("nothing was checked");
     assertThatThrownBy(result::extendBaseline).hasMessageContaining("no results");
+  }
+
+  @Test
+  void theAnswerOfABuildThatBrokeBeforeItsTestsSaysThatNothingWasChecked() throws Exception {
+    DeepBuild deep = new DeepBuild(DeepOptions.of(Map.of()), line -> {});
+    BuildResult result =
+        BuildResult.of(List.of(new TestRun(project.resolve("run"))), options(Map.of()));
+
+    assertThat(result.withSteps(deep).writeAnswer(deep, "", project, List.of(), project))
+        .containsSubsequence("Not checked:", "No test ran, so nothing was checked.");
   }
 
   @Test
