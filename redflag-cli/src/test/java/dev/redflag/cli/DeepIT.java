@@ -106,6 +106,7 @@ class DeepIT {
     assertThat(outcome.stderr())
         .startsWith("Redflag: this run repeats the tests that pass and stay on this machine. Files")
         .containsSubsequence("step 1 of 5", "step 2", "step 3", "step 4", "step 5 of 5", " left.")
+        .containsPattern("The scan read \\d+ classes")
         .containsSubsequence(
             "1. Harm shown: shop.ShopTests$Sales#sellsOnce",
             "Repeat: redflag run --allowed-hosts=db.test --replay=",

@@ -10,6 +10,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.Version;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -256,7 +257,6 @@ public final class DeepRun implements AutoCloseable {
 
   /** Returns the answer for the console and the report, given the results of {@link #addTo}. */
   public Digest answer(Run all, FailurePolicy policy, String scanCommand) {
-
     List<String> coverage = new ArrayList<>();
     int tests = suites.stream().mapToInt(OrdinaryRun::countTests).sum();
     if (tests > 0) {
@@ -264,6 +264,10 @@ public final class DeepRun implements AutoCloseable {
       coverage.add(
           "the ordinary run had %s, of which %d may be repeated."
               .formatted(Plural.of(tests, "test"), repeatable));
+    }
+    Scan scan = all.scan();
+    if (scan != null) {
+      coverage.add("the scan read " + Plural.of(scan.classes(), "class") + ".");
     }
     coverage.addAll(repeater.coverage(all));
     return repeater.withDiscoveries(

@@ -1,21 +1,23 @@
 package dev.redflag.deep;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The tests and the steps that a deep run leaves out from the start, and why. Safe for several
  * threads.
  */
 final class Omissions {
-  private static final int NAMED_TESTS = 10;
+  /** The console lists no further name once a list has this many characters. */
+  private static final int LIST_LENGTH = 150;
 
   /** By the clause that says why they were not repeated. */
   private final Map<String, Set<String>> tests = new TreeMap<>();
@@ -59,11 +61,13 @@ final class Omissions {
 
   /** Lists the first names without their packages, for the console. */
   static String first(Set<String> names) {
-    int more = Math.max(0, names.size() - NAMED_TESTS);
-    return names.stream()
-            .limit(NAMED_TESTS)
-            .map(name -> name.indexOf('#') < 0 ? name : name.replaceFirst("^[^#]*\\.", ""))
-            .collect(Collectors.joining(", "))
-        + (more == 0 ? "" : " and " + more + " more");
+    StringJoiner list = new StringJoiner(", ");
+    Iterator<String> rest = names.iterator();
+    int more = names.size();
+    for (; rest.hasNext() && list.length() < LIST_LENGTH; more--) {
+      String name = rest.next();
+      list.add(name.indexOf('#') < 0 ? name : name.replaceFirst("^[^#]*\\.", ""));
+    }
+    return list + (more == 0 ? "" : " and " + more + " more");
   }
 }

@@ -295,6 +295,16 @@ class DeepRunTest {
   }
 
   @Test
+  void theAnswerShortensAListOfLongNamesAndTheReportDoesNot() throws Exception {
+    String name = "com.acme.A#" + "givenAUser".repeat(10);
+    passed("B#b", 0);
+    Stream.of(1, 2, 3, 4, 5).forEach(i -> passed(name + i, 0, "PROCESS sh"));
+    Run run = execute(Map.of());
+    assertThat(answer).containsPattern("a process: A#\\w+1, A#\\w+2 and 3 more\\.");
+    assertThat(run.notices()).anyMatch(notice -> notice.text().contains(name + 5));
+  }
+
+  @Test
   void aStepThatIsOffIsNamed() throws Exception {
     passed("A#a", 0);
     Run run = execute(Map.of(Option.TWINS, "false"));

@@ -15,6 +15,9 @@ final class NoticeSection {
       Set.of(Notice.Kind.WARNING, Notice.Kind.HINT, Notice.Kind.SKIPPED_TEST);
   private static final int MAX_OPEN_MINOR = 3;
 
+  /** A note that lists tests can fill several screens. */
+  private static final int MAX_OPEN_LENGTH = 500;
+
   private NoticeSection() {}
 
   static void write(Run run, Html html) throws IOException {
@@ -28,7 +31,7 @@ final class NoticeSection {
     for (Notice notice : run.notices()) {
       boolean isMinor = MINOR.contains(notice.kind());
       minor += isMinor ? 1 : 0;
-      if (isMinor && minor > MAX_OPEN_MINOR) {
+      if (isMinor && (minor > MAX_OPEN_MINOR || notice.text().length() > MAX_OPEN_LENGTH)) {
         folded.add(List.of(notice.text()));
       } else {
         writeNote(notice.text(), html);

@@ -96,12 +96,14 @@ final class Totals {
     } else {
       long total =
           sharing.classes().stream().filter(Sharing.ProjectClass::isForSeveralThreads).count();
-      tile(
-          html,
-          "sharing",
-          sharing.untested().size() + " of " + total,
-          "classes for several threads never shared",
-          false);
+      if (total > 0) {
+        tile(
+            html,
+            "sharing",
+            sharing.untested().size() + " of " + total,
+            "classes for several threads never shared",
+            false);
+      }
     }
     html.markup("</nav>\n");
   }

@@ -199,4 +199,18 @@ class HtmlReportTest {
         .containsSubsequence(
             "Note: warning 3", "Note: a step broke", "More notes: 2", "warning 4", "warning 5");
   }
+
+  @Test
+  void aLongWarningIsFoldedButALongFaultIsNot() throws IOException {
+    String tests = "OrdersTest#pays, ".repeat(100);
+    Run run =
+        Samples.run()
+            .withNotices(
+                List.of(
+                    new Notice(Notice.Kind.WARNING, "not reached: " + tests),
+                    new Notice(Notice.Kind.INCOMPLETE, "broken: " + tests)));
+
+    assertThat(page(run, "index.html"))
+        .containsSubsequence("Note: broken: " + tests, "More notes: 1", "not reached: " + tests);
+  }
 }
