@@ -124,7 +124,8 @@ class StacksIT {
   void kotest() throws IOException {
     Sample sample = checkRaces("kotest", "-Dtest=TicketTest", "-Dtest=QuoteTest");
 
-    assertThat(sample.read("target/surefire-reports/shop.QuoteTest.txt"))
+    assertRaces(sample, Maven.run(sample, "verify", "-Dtest=CountTest"));
+    assertThat(sample.read("target/surefire-reports/shop.CountTest.txt"))
         .containsPattern("racy quotes\\(ShopTest.kt:\\d");
     assertThat(JsonInput.read(sample.file(Maven.REPORT)).coverage().sharing().classes())
         .extracting(type -> type.name() + " " + type.synchronizes())

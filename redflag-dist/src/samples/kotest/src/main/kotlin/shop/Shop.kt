@@ -11,10 +11,14 @@ class Quotes {
 
     suspend fun quote(item: String, progress: () -> Unit = {}): Int {
         delay(1)
+        count(progress)
+        return item.length
+    }
+
+    fun count(progress: () -> Unit) {
         progress()
         served++
         progress()
-        return item.length
     }
 }
 

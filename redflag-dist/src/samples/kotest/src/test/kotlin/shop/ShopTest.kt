@@ -12,6 +12,15 @@ class QuoteTest : FunSpec({
     }
 })
 
+/** Does not suspend, so the stack trace of each access has a line of the test. */
+class CountTest : FunSpec({
+    test("racy quotes") {
+        val quotes = Quotes()
+        val together = java.util.concurrent.CyclicBarrier(2)
+        withContext(Dispatchers.IO) { repeat(2) { launch { quotes.count { together.await() } } } }
+    }
+})
+
 class SeatTest : FunSpec({
     test("books a seat once") {
         val seats = Seats()
