@@ -23,8 +23,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GradlePluginIT {
   private static final String REPORT = "build/reports/redflag/redflag.json";
   private static final String RACES = "com.acme.CounterTest#races";
+
+  /** Each test JVM has its own daemons, so that it does not stop those of another. */
   static final Map<String, String> ENVIRONMENT =
-      Map.of("GRADLE_USER_HOME", Path.of("target/gradle-home").toAbsolutePath().toString());
+      Map.of(
+          "GRADLE_USER_HOME",
+          Path.of("target/gradle-home").toAbsolutePath().toString(),
+          "GRADLE_OPTS",
+          "\"-Dorg.gradle.daemon.registry.base=" + Distribution.SCRATCH.resolve("daemons") + '"');
 
   private final String gradle;
 
