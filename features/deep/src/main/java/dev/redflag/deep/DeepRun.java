@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.scan.Scan;
+import dev.redflag.deep.agent.TestLog;
 import dev.redflag.report.Version;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -126,10 +127,11 @@ public final class DeepRun implements AutoCloseable {
     synchronized (turn) {
       readAll();
       scan(scanner);
-      if (!hasFailedTest() && suites.stream().allMatch(suite -> suite.countTests() == 0)) {
+      boolean hasEndedEarly = hasFailedTest() || hasLogged(TestLog.Kind.ABORTED);
+      if (!hasEndedEarly && suites.stream().allMatch(suite -> suite.countTests() == 0)) {
         addFault(
             "nothing was repeated, because the agent saw no test of JUnit or TestNG. To check the classes without tests, run the scan alone.");
-      } else if (suites.stream().noneMatch(suite -> suite.hasPassedTest)) {
+      } else if (!hasLogged(TestLog.Kind.PASSED)) {
         addFault(
             "nothing was repeated, because every test failed or skipped itself in the ordinary run. Make the tests pass first.");
       } else if (OrdinaryRun.hasUnmatchedExclusion(suites, tool)) {
@@ -147,7 +149,11 @@ public final class DeepRun implements AutoCloseable {
 
   /** Returns true if a test or a class has failed in the ordinary runs that have ended. */
   public boolean hasFailedTest() {
-    return suites.stream().anyMatch(suite -> suite.hasFailure);
+    return hasLogged(TestLog.Kind.FAILED);
+  }
+
+  private boolean hasLogged(TestLog.Kind kind) {
+    return suites.stream().anyMatch(suite -> suite.hasLogged(kind));
   }
 
   /** Returns true once all steps have run. */

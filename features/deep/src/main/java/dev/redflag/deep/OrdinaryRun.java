@@ -51,9 +51,7 @@ final class OrdinaryRun {
   /** The tests that reach a host or start a process. */
   final Set<String> leavingMachine = new HashSet<>();
 
-  final boolean hasFailure;
-  final boolean hasPassedTest;
-
+  private final Set<TestLog.Kind> kinds;
   private final Path logs;
   private final Map<String, RecordedJvm> jvms = new HashMap<>();
 
@@ -72,8 +70,7 @@ final class OrdinaryRun {
     this.logs = logs;
     this.options = OptionReader.readSession(suite.directory());
     List<TestLog.Line> lines = TestLog.readAll(logs);
-    this.hasFailure = lines.stream().anyMatch(line -> line.kind() == TestLog.Kind.FAILED);
-    this.hasPassedTest = lines.stream().anyMatch(line -> line.kind() == TestLog.Kind.PASSED);
+    this.kinds = lines.stream().map(TestLog.Line::kind).collect(Collectors.toSet());
     addClasses(lines);
     leaveOutExcluded();
     lines.forEach(line -> leaveOutAfter(line, omissions));
@@ -278,6 +275,11 @@ final class OrdinaryRun {
   /** Returns the time of the tests that may be repeated. */
   long millis() {
     return repeatable().stream().mapToLong(type -> 1 + type.millis()).sum();
+  }
+
+  /** Returns true if a test or a class has a line of this kind in the logs. */
+  boolean hasLogged(TestLog.Kind kind) {
+    return kinds.contains(kind);
   }
 
   int countTests() {

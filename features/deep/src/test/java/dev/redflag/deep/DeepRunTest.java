@@ -283,7 +283,7 @@ class DeepRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"FAILED\tA#a\t", "ABORTED\tA#a\t", "FAILED\tA\t"})
+  @ValueSource(strings = {"FAILED\tA#a\t", "ABORTED\tA#a\t", "FAILED\tA\t", "ABORTED\tA\t"})
   void aRunInWhichNoTestPassedDoesNotPass(String end) throws Exception {
     if (end.contains("#")) {
       log.add("ORIGIN\tA#a\tJUPITER junit-jupiter A");
