@@ -9,9 +9,11 @@ import dev.redflag.analysis.finding.Finding.Kind;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Sharing;
 import dev.redflag.report.Golden;
 import dev.redflag.report.Samples;
 import dev.redflag.report.source.SourceRoots;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -198,6 +201,21 @@ class HtmlReportTest {
     assertThat(page(run.withNotice(Notice.Kind.INCOMPLETE, "a step broke"), "index.html"))
         .containsSubsequence(
             "Note: warning 3", "Note: a step broke", "More notes: 2", "warning 4", "warning 5");
+  }
+
+  @Test
+  void unsharedClassesAreCountedOnlyIfOneIsWrittenForSeveralThreads() throws IOException {
+    String label = "classes for several threads never shared";
+
+    assertThat(page(withOneClass(true), "index.html")).contains("<b>1 of 1</b> " + label);
+    assertThat(page(withOneClass(false), "index.html")).doesNotContain(label);
+  }
+
+  private static Run withOneClass(boolean synchronizes) {
+    Sharing.ProjectClass type =
+        new Sharing.ProjectClass("a.B", synchronizes, false, Map.of(), List.of(), "", List.of());
+    Sharing sharing = new Sharing(1, 0, 0, List.of(type), null, null);
+    return new Run(Samples.run().tool(), List.of(), Coverage.NONE.withSharing(sharing));
   }
 
   @Test
