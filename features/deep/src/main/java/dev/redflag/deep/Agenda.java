@@ -60,9 +60,7 @@ final class Agenda {
   /** Returns the waiting tasks that cover something new, in the order of their gain per second. */
   List<Task> fresh(Step step, Predicate<Task> scope) {
     Set<Object> covered = new HashSet<>();
-    tasksOf(step).stream()
-        .filter(task -> task.waiting.isEmpty() && task.hasRun)
-        .forEach(task -> covered.addAll(task.covers));
+    tasksOf(step).stream().filter(Task::isCovered).forEach(task -> covered.addAll(task.covers));
     PriorityQueue<Rated> queue =
         new PriorityQueue<>(
             Comparator.comparingDouble(Rated::rate)
@@ -155,7 +153,34 @@ final class Agenda {
     List<Batch> batches = new ArrayList<>();
     chosen.forEach(
         (launch, cost) ->
-            batches.add(new Batch(step, launch, in(launch, fresh), in(launch, spare), cost)));
+            batches.add(
+                new Batch(step, launch, in(launch, fresh), in(launch, spare), List.of(), cost)));
+    return batches;
+  }
+
+  /**
+   * Adds twins to the JVMs of rehearsals if a start of their own would take most of their time. A
+   * JVM of their own finds more: it checks the dependencies, and its caches are empty.
+   *
+   * @param twinsMillis the time that the rehearsals leave
+   */
+  List<Batch> withFollowers(List<Batch> rehearsals, Predicate<Task> scope, long twinsMillis) {
+    long perStart =
+        twinsMillis / Math.max(1, rehearsals.stream().filter(each -> each.millis() > 0).count());
+    List<Batch> batches = new ArrayList<>();
+    for (Batch batch : rehearsals) {
+      // A class runs only once in a JVM, as in the ordinary run: its set-up may create a table.
+      Set<TestClass> rehearsed = new HashSet<>();
+      batch.fresh().forEach(task -> rehearsed.add(task.type));
+      Predicate<Task> follows =
+          task ->
+              task.type.launch.equals(batch.launch())
+                  && !rehearsed.contains(task.type)
+                  && task.type.reusesApplication()
+                  && MARGIN * task.type.startMillis() > perStart;
+      batches.add(
+          rehearsed.isEmpty() ? batch : batch.followedBy(fresh(Step.TWINS, scope.and(follows))));
+    }
     return batches;
   }
 

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,23 +12,35 @@ import java.util.Map;
  * @param fresh the tasks that cover something new, with the most per second first
  * @param spare the others, which get the time that no fresh task needs, and in rehearsals also the
  *     margin of the estimate
+ * @param followers the tasks of twins that use the JVM and its application after the rehearsals
  * @param millis the estimated time of the fresh tasks that fit into the step's share, with the
  *     start
  */
-record Batch(Step step, TestClass.Launch launch, List<Task> fresh, List<Task> spare, long millis) {
+record Batch(
+    Step step,
+    TestClass.Launch launch,
+    List<Task> fresh,
+    List<Task> spare,
+    List<Task> followers,
+    long millis) {
+  /** Returns this batch with tasks of twins, which replace the spare tasks of their classes. */
+  Batch followedBy(List<Task> twins) {
+    List<Task> kept = new ArrayList<>(spare);
+    twins.forEach(follower -> kept.removeIf(task -> task.type.equals(follower.type)));
+    return new Batch(step, launch, fresh, kept, twins, millis);
+  }
+
   /**
    * Returns the tasks whose start fits into their time, each with the time after which its tests do
    * not start.
    *
    * @param freshEnd when the step's share ends
    * @param spareEnd until when no later step needs the time
+   * @param twinsEnd when the share of the followers' step ends
    * @param later the estimated time of the step's later batches
    */
-  Map<Task, Long> lastStarts(long now, long freshEnd, long spareEnd, long later) {
-    long share =
-        later == 0
-            ? freshEnd - now
-            : (long) ((double) (freshEnd - now) * millis / (millis + later));
+  Map<Task, Long> lastStarts(long now, long freshEnd, long spareEnd, long twinsEnd, long later) {
+    long share = shareOf(freshEnd - now, later);
     Map<Task, Long> chosen = new LinkedHashMap<>();
     addFitting(fresh, now, freshEnd, now + share, chosen);
     Map<TestClass, Long> slackEnds =
@@ -44,7 +57,21 @@ record Batch(Step step, TestClass.Launch launch, List<Task> fresh, List<Task> sp
               slackEnds.getOrDefault(task.type, Long.MAX_VALUE));
       addFitting(List.of(task), now, end, end, chosen);
     }
+    // Twins must not take the time of the rehearsals in later JVMs.
+    long followersEnd =
+        later == 0
+            ? twinsEnd
+            : Math.min(now + shareOf(twinsEnd - now, later), freshEnd - Agenda.MARGIN * later);
+    if (!chosen.isEmpty()) {
+      followers.stream()
+          .filter(task -> !task.waiting.isEmpty())
+          .forEach(task -> chosen.put(task, followersEnd));
+    }
     return chosen;
+  }
+
+  private long shareOf(long time, long later) {
+    return later == 0 ? time : (long) ((double) time * millis / (millis + later));
   }
 
   /**

@@ -37,8 +37,8 @@ final class Discoveries {
   }
 
   void add(Repetition repetition, Run found) {
-    Step step = repetition.step;
     for (Result result : found.results()) {
+      Step step = repetition.stepOf(testsOf(result, repetition.origin));
       List<String> guessed =
           (step == Step.SHARING && result instanceof Finding finding)
               ? Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet())

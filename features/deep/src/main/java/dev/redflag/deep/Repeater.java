@@ -4,11 +4,12 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.deep.agent.TestLog;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -129,18 +130,25 @@ final class Repeater {
       throws IOException, OptionException, InterruptedException {
     long freshEnd;
     long spareEnd;
+    long twinsEnd = end;
     List<Batch> batches;
     synchronized (this) {
       freshEnd = leavesTime ? end - agenda.reservedAfter(step, scope, end - now()) : end;
       spareEnd = leavesTime ? end - agenda.neededAfter(step, scope) : end;
       batches = agenda.batches(step, scope, freshEnd - now());
+      if (step == Step.REHEARSALS) {
+        long needed = Agenda.MARGIN * batches.stream().mapToLong(Batch::millis).sum();
+        long left = end - Math.min(freshEnd, now() + needed);
+        twinsEnd -= leavesTime ? agenda.reservedAfter(Step.TWINS, scope, left) : 0;
+        batches = agenda.withFollowers(batches, scope, left);
+      }
     }
     long later = batches.stream().mapToLong(Batch::millis).sum();
     for (Batch batch : batches) {
       later -= batch.millis();
       boolean isDue = true;
       while (isDue && !isStopped()) {
-        Map<Task, Long> lastStarts = batch.lastStarts(now(), freshEnd, spareEnd, later);
+        Map<Task, Long> lastStarts = batch.lastStarts(now(), freshEnd, spareEnd, twinsEnd, later);
         if (lastStarts.isEmpty()) {
           break;
         }
@@ -164,29 +172,46 @@ final class Repeater {
         showProgress();
         repetition.run(starter);
       } finally {
-        result = record(repetition, now() - start);
+        result = record(repetition, start);
       }
       return result;
     }
   }
 
-  private synchronized RepetitionResult record(Repetition repetition, long millis)
+  private synchronized RepetitionResult record(Repetition repetition, long start)
       throws IOException {
     current = null;
-    RepetitionResult result = RepetitionResult.of(repetition, tool, !isStopped);
+    Step step = repetition.step;
+    RepetitionResult result = RepetitionResult.of(repetition, step, tool, !isStopped);
     discoveries.add(repetition, result.run());
-    ledgerOf(repetition.step).add(repetition, result);
-    ledgerOf(repetition.step).usedMillis += millis;
-    for (Task task : repetition.lastStarts.keySet()) {
-      task.hasRun |= task.waiting.stream().anyMatch(result::hasCovered);
-      task.waiting.removeAll(result.finished());
-      task.waiting.removeAll(result.leftOut().keySet());
+    account(repetition, step, result);
+    long end = now();
+    for (Step follower : repetition.steps().subList(1, repetition.steps().size())) {
+      account(repetition, follower, RepetitionResult.of(repetition, follower, tool, !isStopped));
+      end = Math.min(end, Collections.max(repetition.testsOf(step).values()));
     }
-    result.leftOut().forEach(this::dropFromLaterSteps);
+    ledgerOf(step).usedMillis += end - start;
     if (result.needsTestJvm()) {
       agenda.exploreInPlace(repetition.launch);
     }
     return result;
+  }
+
+  private void account(Repetition repetition, Step step, RepetitionResult result) {
+    ledgerOf(step).add(repetition, result);
+    Set<String> done = new HashSet<>(result.finished());
+    done.addAll(result.leftOut().keySet());
+    for (Task task : repetition.lastStarts.keySet()) {
+      if (task.step == step) {
+        task.hasRun |= task.waiting.stream().anyMatch(result::hasCovered);
+        if (step == repetition.step) {
+          task.waiting.removeAll(done);
+        } else {
+          task.hasFollowed = done.containsAll(task.waiting);
+        }
+      }
+    }
+    result.leftOut().forEach(this::dropFromLaterSteps);
   }
 
   private void dropFromLaterSteps(String test, RepetitionResult.Miss miss) {
@@ -237,26 +262,22 @@ final class Repeater {
     if (running == null) {
       return;
     }
-    StepLedger ledger = ledgerOf(running.step);
-    long done = ledger.countDone();
+    Set<String> logged = new HashSet<>();
     try {
-      Set<String> waiting = running.tests().keySet();
-      done +=
-          running.log().stream()
-              .map(TestLog.Line::subject)
-              .filter(waiting::contains)
-              .distinct()
-              .count();
+      running.log().forEach(line -> logged.add(line.subject()));
     } catch (IOException e) {
       // The next line counts them.
     }
+    Step step = running.stepOf(logged);
+    StepLedger ledger = ledgerOf(step);
+    logged.retainAll(running.testsOf(step).keySet());
     console.accept(
         "Redflag: step %d of %d, %s: %d of %s; %s left."
             .formatted(
-                running.step.number,
+                step.number,
                 Step.COUNT,
-                running.step.noun,
-                done,
+                step.noun,
+                ledger.countDoneWith(logged),
                 Plural.of(ledger.countPlanned(), "test"),
                 clockTime(deadline - now())));
   }
@@ -272,7 +293,9 @@ final class Repeater {
     List<Run> runs = discoveries.after(ordinary);
     try {
       if (current != null) {
-        runs.add(Discoveries.judge(current, RepetitionResult.of(current, tool, false).run()));
+        runs.add(
+            Discoveries.judge(
+                current, RepetitionResult.of(current, current.step, tool, false).run()));
       }
     } catch (IOException e) {
       // A JVM is replacing its files. They are read again when it has ended.

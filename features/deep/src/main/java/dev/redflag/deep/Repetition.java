@@ -12,7 +12,9 @@ import dev.redflag.report.session.SessionFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,9 @@ final class Repetition implements AutoCloseable {
         return process;
       };
 
+  /** The first step, which decides the options. */
   final Step step;
+
   final OrdinaryRun origin;
 
   /** By task, the time after which its tests do not start. */
@@ -61,6 +65,7 @@ final class Repetition implements AutoCloseable {
   final TestClass.Launch launch;
   final boolean isInPlace;
 
+  private final Map<Step, Map<String, Long>> tests = new EnumMap<>(Step.class);
   private final SessionFolder session;
   private final long end;
   private volatile @Nullable Process process;
@@ -69,7 +74,8 @@ final class Repetition implements AutoCloseable {
   /**
    * Writes the options and the plan.
    *
-   * @param lastStarts the tasks in their order, all of one step and one launch
+   * @param lastStarts the tasks in their order, all of one launch; those of a second step are twins
+   *     that follow rehearsals
    * @param deadline when the time of all steps ends
    */
   Repetition(Map<Task, Long> lastStarts, long deadline) throws IOException, OptionException {
@@ -79,6 +85,11 @@ final class Repetition implements AutoCloseable {
     this.isInPlace = first.isInPlace;
     this.origin = launch.origin();
     this.lastStarts = lastStarts;
+    lastStarts.forEach(
+        (task, time) -> {
+          Map<String, Long> ofStep = tests.computeIfAbsent(task.step, key -> new TreeMap<>());
+          task.waiting.forEach(test -> ofStep.put(test, time));
+        });
     List<TestClass> classes =
         lastStarts.keySet().stream().map(task -> task.type).distinct().toList();
     this.graceMillis =
@@ -101,6 +112,9 @@ final class Repetition implements AutoCloseable {
 
   private void writeOptions(long millis) throws IOException, OptionException {
     Map<Option, String> options = step.optionsFrom(origin.options);
+    if (steps().contains(Step.TWINS)) {
+      options.put(Option.TWINS, "true");
+    }
     if (step == Step.SHARING) {
       options.merge(
           Option.THREAD_SAFE,
@@ -137,6 +151,7 @@ final class Repetition implements AutoCloseable {
                 launch.framework(),
                 classes.stream().map(type -> type.engine).distinct().toList(),
                 List.copyOf(containers),
+                step == Step.REHEARSALS ? testsOf(Step.TWINS).keySet() : Set.of(),
                 jvm.properties(),
                 jvm.parameters(),
                 origin.changedFiles,
@@ -146,11 +161,27 @@ final class Repetition implements AutoCloseable {
         .writeTo(session.path());
   }
 
-  /** Returns the tests that still wait, each with the time after which it does not start. */
-  Map<String, Long> tests() {
-    Map<String, Long> tests = new TreeMap<>();
-    lastStarts.forEach((task, time) -> task.waiting.forEach(test -> tests.put(test, time)));
-    return tests;
+  /** Returns the steps of this JVM, in their order. */
+  List<Step> steps() {
+    return lastStarts.keySet().stream().map(task -> task.step).distinct().toList();
+  }
+
+  /** Returns the last step that runs one of these tests, or else the first step. */
+  Step stepOf(Collection<String> tests) {
+    return steps().stream()
+        .filter(each -> !Collections.disjoint(testsOf(each).keySet(), tests))
+        .reduce(step, (earlier, later) -> later);
+  }
+
+  /** Returns the tests of a step, each with the time after which it does not start. */
+  Map<String, Long> testsOf(Step one) {
+    return tests.getOrDefault(one, Map.of());
+  }
+
+  private Map<String, Long> tests() {
+    Map<String, Long> all = new TreeMap<>();
+    tests.values().forEach(all::putAll);
+    return all;
   }
 
   /** Runs the JVM until it has ended. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition has found, and what has become of its tests.
+ * What one repetition has found, and what has become of the tests of one of its steps.
  *
  * @param finished the tests that have passed again
  * @param leftOut by test that has had its turn in vain, the reason
@@ -76,12 +76,12 @@ record RepetitionResult(
   }
 
   /** Reads the files of a repetition, which may still be running. */
-  static RepetitionResult of(Repetition repetition, Tool tool, boolean hasEnded)
+  static RepetitionResult of(Repetition repetition, Step step, Tool tool, boolean hasEnded)
       throws IOException {
     List<TestLog.Line> lines = repetition.log();
     SessionFolder.Outcome outcome = repetition.outcome();
     Run run = outcome.merged(tool);
-    Map<String, Long> planned = repetition.tests();
+    Map<String, Long> planned = repetition.testsOf(step);
     Map<String, Miss> missed = new TreeMap<>();
     Set<String> passed = new TreeSet<>();
     for (TestLog.Line line : lines) {
@@ -108,7 +108,7 @@ record RepetitionResult(
                 miss.getValue() == Miss.FAILED
                     && passed.contains(miss.getKey())
                     && !failed.contains(miss.getKey()));
-    List<Remark> remarks = addRemarks(repetition, run, missed);
+    List<Remark> remarks = addRemarks(repetition.origin, step, run, missed);
     missed.keySet().retainAll(planned.keySet());
     missed
         .entrySet()
@@ -116,7 +116,7 @@ record RepetitionResult(
             miss ->
                 miss.getValue().isOfTwins()
                     && hasFinishedVariant(miss.getKey(), lines, twinsOf(run)));
-    if (repetition.step == Step.EXPLORATION && run.exploration() != null && hasEnded) {
+    if (step == Step.EXPLORATION && run.exploration() != null && hasEnded) {
       Set<String> explored =
           run.exploration().tests().stream()
               .filter(ExploredTest::isExplored)
@@ -126,11 +126,12 @@ record RepetitionResult(
           .filter(test -> !explored.contains(test))
           .forEach(test -> add(missed, test, Miss.NOT_EXPLORED));
     }
-    boolean wasStopped = missed.containsValue(Miss.HUNG);
+    // Twins that follow rehearsals are skipped if the project's order of classes puts them first.
+    boolean hadTurn = hasEnded && step == repetition.step && !missed.containsValue(Miss.HUNG);
     long now = System.currentTimeMillis();
     planned.forEach(
         (test, lastStart) -> {
-          if (hasEnded && !wasStopped && now < lastStart && !passed.contains(test)) {
+          if (hadTurn && now < lastStart && !passed.contains(test)) {
             missed.putIfAbsent(test, Miss.NOT_RUN);
           }
         });
@@ -143,8 +144,9 @@ record RepetitionResult(
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse("");
-    Run kept = keptPartOf(run, repetition, missed, hasEnded && outcome.attached() == 0);
-    boolean hasChecked = !passed.isEmpty() || hasChecked(kept);
+    Step reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
+    Run kept = keptPartOf(run, repetition, reached, missed, hasEnded && outcome.attached() == 0);
+    boolean hasChecked = !passed.isEmpty() || hasChecked(step, kept);
     passed.removeAll(missed.keySet());
     boolean needsTestJvm = false;
     for (String test : failedInWorker(run.exploration())) {
@@ -175,10 +177,11 @@ record RepetitionResult(
   }
 
   /** Adds the tests that twins or rehearsals name, and returns the remarks on those that threw. */
-  private static List<Remark> addRemarks(Repetition repetition, Run run, Map<String, Miss> missed) {
+  private static List<Remark> addRemarks(
+      OrdinaryRun origin, Step step, Run run, Map<String, Miss> missed) {
     Twinning twins = twinsOf(run);
     Map<Miss, List<Remark>> remarks = new EnumMap<>(Miss.class);
-    if (twins != null && repetition.step.runsTwins()) {
+    if (twins != null && step.runsTwins()) {
       remarks.putAll(
           Map.of(Miss.NOT_TWINNED, twins.notTwinned(), Miss.UNFINISHED, twins.unfinished()));
     } else if (run.rehearsals() != null) {
@@ -188,8 +191,7 @@ record RepetitionResult(
         (miss, all) ->
             all.forEach(
                 remark ->
-                    repetition
-                        .origin
+                    origin
                         .testsOf(TestPlan.keyOf(remark.name()))
                         .forEach(test -> add(missed, test, miss))));
     remarks.remove(Miss.NOT_TWINNED);
@@ -218,22 +220,29 @@ record RepetitionResult(
     return sharing == null ? null : sharing.twins();
   }
 
-  private static boolean hasChecked(Run run) {
+  private static boolean hasChecked(Step step, Run run) {
     Twinning twins = twinsOf(run);
-    return (twins != null && twins.twinned() > 0)
-        || (run.rehearsals() != null && !run.rehearsals().methods().isEmpty())
-        || (run.exploration() != null
-            && run.exploration().tests().stream().anyMatch(ExploredTest::isExplored));
+    return switch (step) {
+      case REHEARSALS -> run.rehearsals() != null && !run.rehearsals().methods().isEmpty();
+      case TWINS, SHARING -> twins != null && twins.twinned() > 0;
+      case EXPLORATION ->
+          run.exploration() != null
+              && run.exploration().tests().stream().anyMatch(ExploredTest::isExplored);
+    };
   }
 
-  /** Drops what the ordinary run has already counted or judged. */
+  /** Drops what the ordinary run has already counted or judged, given the JVM's latest step. */
   private static Run keptPartOf(
-      Run run, Repetition repetition, Map<String, Miss> missed, boolean hasNotStarted) {
+      Run run,
+      Repetition repetition,
+      Step reached,
+      Map<String, Miss> missed,
+      boolean hasNotStarted) {
     Step step = repetition.step;
     List<Notice> notices = new ArrayList<>();
     for (Notice notice : run.notices()) {
       if (notice.kind() == Notice.Kind.INCOMPLETE) {
-        notices.add(StepLedger.broken(step, notice.text()));
+        notices.add(StepLedger.broken(reached, notice.text()));
       } else if (notice.kind() == Notice.Kind.WARNING && step != Step.SHARING) {
         notices.add(notice);
       }
@@ -251,7 +260,12 @@ record RepetitionResult(
             (sharing == null || step == Step.SHARING)
                 ? null
                 : new Sharing(
-                    0, 0, 0, sharing.classes(), null, step == Step.TWINS ? sharing.twins() : null)),
+                    0,
+                    0,
+                    0,
+                    sharing.classes(),
+                    null,
+                    repetition.steps().contains(Step.TWINS) ? sharing.twins() : null)),
         notices,
         step == Step.EXPLORATION
             ? keptPartOf(run.exploration(), repetition.isInPlace, missed)

@@ -37,9 +37,7 @@ final class RowCoverage {
     List<Task> remaining = agenda.fresh(Step.REHEARSALS, task -> true);
     Set<Object> unreached = new HashSet<>();
     remaining.forEach(task -> unreached.addAll(task.covers));
-    tasks.stream()
-        .filter(task -> task.hasRun && task.waiting.isEmpty())
-        .forEach(task -> unreached.removeAll(task.covers));
+    tasks.stream().filter(Task::isCovered).forEach(task -> unreached.removeAll(task.covers));
     methods.addAll(unreached);
     if (methods.isEmpty()) {
       return "no method of main code was seen to write to a database.";

@@ -21,6 +21,10 @@ final class StepLedger {
   private final Set<String> planned = new TreeSet<>();
   private final Set<String> finished = new HashSet<>();
   private final Map<String, RepetitionResult.Miss> missed = new TreeMap<>();
+
+  /** The tests that have finished only in a JVM of an earlier step. */
+  private final Set<String> followers = new TreeSet<>();
+
   private boolean hasChecked;
   private long graceMillis;
   private String cause = "";
@@ -42,13 +46,21 @@ final class StepLedger {
   }
 
   void add(Repetition repetition, RepetitionResult result) {
+    boolean hasOwnJvm = repetition.step == step;
     finished.addAll(result.finished());
     missed.putAll(result.leftOut());
+    missed.keySet().removeAll(finished);
+    if (hasOwnJvm) {
+      followers.removeAll(result.finished());
+    } else {
+      followers.addAll(result.finished());
+    }
     hasChecked |= result.hasChecked();
     if (result.leftOut().containsValue(RepetitionResult.Miss.HUNG)) {
       graceMillis = Math.max(graceMillis, repetition.graceMillis);
     }
-    if (!result.hasChecked()
+    if (hasOwnJvm
+        && !result.hasChecked()
         && result.leftOut().values().stream().anyMatch(miss -> miss != RepetitionResult.Miss.HUNG)
         && cause.isEmpty()) {
       cause = result.cause();
@@ -69,6 +81,14 @@ final class StepLedger {
 
   int countDone() {
     return finished.size() + missed.size();
+  }
+
+  /** Counts the tests that have had their turn, with those of a JVM that is still running. */
+  long countDoneWith(Set<String> running) {
+    return countDone()
+        + running.stream()
+            .filter(test -> !finished.contains(test) && !missed.containsKey(test))
+            .count();
   }
 
   boolean hasChecked() {
@@ -129,6 +149,11 @@ final class StepLedger {
                             ? " after " + graceMillis / 1_000 + " s"
                             : "",
                         names.apply(tests))));
+    if (!followers.isEmpty()) {
+      lines.add(
+          "%s did not check dependencies, deadlocks and check-then-act in %s, which used the JVM of the rehearsals to save time: %s."
+              .formatted(step.noun, Plural.of(followers.size(), "test"), names.apply(followers)));
+    }
     Set<String> waiting = new TreeSet<>(planned);
     waiting.removeIf(test -> finished.contains(test) || missed.containsKey(test));
     if (!waiting.isEmpty()) {

@@ -45,6 +45,12 @@ final class Task {
   /** Whether a test has finished its turn, so that the task has covered something. */
   boolean hasRun;
 
+  /**
+   * Whether all tests have run as twins in a JVM of rehearsals. They keep waiting, for spare time
+   * in a JVM that checks everything.
+   */
+  boolean hasFollowed;
+
   private Task(Step step, TestClass type, Set<String> tests, Set<?> covers, long millis) {
     this.step = step;
     this.type = type;
@@ -124,6 +130,11 @@ final class Task {
     return Math.min(
         MAX_SEARCH_MILLIS,
         Math.max(MIN_SEARCH_MILLIS, MIN_SCHEDULES * type.tests.getOrDefault(test, 0L)));
+  }
+
+  /** Returns true if the tests have had their turn, and reached what they cover. */
+  boolean isCovered() {
+    return hasRun && (waiting.isEmpty() || hasFollowed);
   }
 
   /** Plans the search in place, where it needs no second start. */

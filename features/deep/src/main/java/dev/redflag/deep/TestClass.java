@@ -58,6 +58,11 @@ final class TestClass {
     return BOOT_MILLIS + coldSetUp;
   }
 
+  /** Returns true if an earlier class has paid for most of the start, as with a cached context. */
+  boolean reusesApplication() {
+    return 2 * longestSetUp < coldSetUp;
+  }
+
   long millis() {
     return setUpMillis + millisOf(tests.keySet());
   }

@@ -241,6 +241,64 @@ class DeepRunTest {
     assertThat(plan.lastStarts().get("A#a")).isEqualTo(plan.launch().deadline());
   }
 
+  /** Adds an application whose start only the rehearsals have time for. */
+  private void passedWithALateStart() {
+    passed("Writes#a", 0, "ENTERED 1", "WRITER create");
+    passed("Starts#a", 1_800, "ENTERED 2");
+    passed("Reuses#a", 0, "ENTERED 0 3");
+    passed("Restarts#a", 1_000, "ENTERED 4");
+  }
+
+  @Test
+  void twinsThatCannotPayForAStartFollowTheRehearsalsAndSayWhatTheyMiss() throws Exception {
+    passedWithALateStart();
+    execute(Map.of());
+    assertThat(repetitions).containsExactly("rows Writes Reuses", "twins Writes");
+    assertThat(plans.get("rows").launch().followers()).containsExactly("Reuses#a");
+    assertThat(optionsByStep.get("rows"))
+        .containsKeys(Option.TWINS, Option.ONLY_PROJECT)
+        .doesNotContainKeys(Option.DEADLOCKS, Option.ATOMICITY);
+    assertThat(answer)
+        .contains("Twins finished 2 of 4 tests.")
+        .containsPattern("Twins did not check dependencies.* in 1 test, .*: Reuses#a\\.");
+  }
+
+  @Test
+  void twinsWithEnoughTimeGetTheirOwnJvm() throws Exception {
+    passedWithALateStart();
+    execute(Map.of(Option.TOTAL, "10h"));
+    assertThat(repetitions).hasSize(2);
+    assertThat(plans.get("rows").launch().followers()).isEmpty();
+    assertThat(optionsByStep.get("rows")).doesNotContainKey(Option.TWINS);
+  }
+
+  @Test
+  void spareTimeRepeatsTheFollowersInBothStepsAfterAllNewCode() throws Exception {
+    passedWithALateStart();
+    execute(Map.of(Option.TOTAL, "50m"));
+    assertThat(repetitions)
+        .containsExactly(
+            "rows Writes Reuses", "twins Writes Restarts Starts Reuses", "rows Reuses");
+    assertThat(answer).contains("Twins finished 4 of 4 tests.").doesNotContain("did not check");
+  }
+
+  @Test
+  void followersThatFailDoNotBreakTheirStep() throws Exception {
+    passed("Writes#a", 0, "WRITER create", "ENTERED 1");
+    passed("Starts#a", 1_800);
+    passed("Reuses#a", 0, "ENTERED 3");
+    // The first test has no turn as twins, so only the follower can judge that step.
+    outcome =
+        test ->
+            test.equals("Writes#a")
+                ? "PASSED\tWrites#a\t1 0\nHOST\tWrites#a\tx"
+                : "FAILED\t" + test + "\t";
+    Run run = execute(Map.of());
+    assertThat(repetitions).containsExactly("rows Writes Reuses");
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
+    assertThat(answer).contains("Twins left out 1 test, because they failed");
+  }
+
   @Test
   void aRunThatCannotStartARepetitionDoesNotPassAndSaysWhatItNeeds() throws Exception {
     passed("A#a", 600, "WRITER join", "WRITER leave");

@@ -5,6 +5,7 @@ import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.repeat.shared.CodeRoles;
@@ -163,7 +164,8 @@ final class Rehearser implements RowEvents, Rehearsing {
     if (Threads.current().inRuntime
         || !test.isRunningTest()
         || test.isTwin()
-        || setting.rounds().isRunning()) {
+        || setting.rounds().isRunning()
+        || turnOf(test.name()) == Turn.TWINS) {
       return;
     }
     Hidden.get(() -> Optional.ofNullable(choose(test, site, call.get())), Optional.<Chosen>empty())
@@ -307,6 +309,11 @@ final class Rehearser implements RowEvents, Rehearsing {
   @Override
   public void exclude(String test) {
     excluded.add(methodOf(test));
+  }
+
+  @Override
+  public Turn turnOf(String name) {
+    return tests.observer().turnOf(name);
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class RowMode implements Feature {
     this.roles = rounds.roles();
     this.log = context.rehearsals();
     RehearsedThreads threads = new RehearsedThreads(rounds);
-    UncomparedWriters writers = new UncomparedWriters(roles, log);
+    UncomparedWriters writers = new UncomparedWriters(roles, log, context.tests());
     Aftereffects aftereffects = new Aftereffects();
     JdbcGate gate =
         new JdbcGate(

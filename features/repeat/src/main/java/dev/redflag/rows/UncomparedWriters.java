@@ -1,10 +1,13 @@
 package dev.redflag.rows;
 
 import dev.redflag.agent.output.RehearsalLog;
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.repeat.shared.CodeRoles;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.instrument.CallWeaver;
+import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.work.RunningTests;
 import java.util.Iterator;
 import java.util.Map;
@@ -26,6 +29,7 @@ final class UncomparedWriters {
 
   private final CodeRoles roles;
   private final RehearsalLog log;
+  private final TestFailures tests;
 
   /** By the name in a stack frame, the name of the method in reports. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -40,9 +44,10 @@ final class UncomparedWriters {
   /** A filter may commit a session, and so write what the thread's latest handler has changed. */
   private final ThreadLocal<String> latestHandler = ThreadLocal.withInitial(() -> "");
 
-  UncomparedWriters(CodeRoles roles, RehearsalLog log) {
+  UncomparedWriters(CodeRoles roles, RehearsalLog log, TestFailures tests) {
     this.roles = roles;
     this.log = log;
+    this.tests = tests;
   }
 
   /** Notes a call that a test or a request is about to make. */
@@ -72,6 +77,10 @@ final class UncomparedWriters {
 
   /** Notes that the current thread writes to a database. */
   void onWrite() {
+    TestCase test = RunningTests.sole();
+    if (test != null && tests.observer().turnOf(test.name()) == Turn.TWINS) {
+      return;
+    }
     String method =
         RunningTests.isAnyRunning() ? StackWalker.getInstance().walk(this::entryOf) : "";
     if (!method.isEmpty()) {

@@ -6,8 +6,11 @@ import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestAnnotations;
 import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.repeat.shared.ThreadMocks;
+import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.Work;
 import dev.redflag.twins.round.GlobalMocks;
 import dev.redflag.twins.round.Rehearsing;
 import dev.redflag.twins.round.Round;
@@ -68,7 +71,7 @@ public final class TwinSelection {
   public void prepare(
       Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
     String mark = Hidden.get(() -> markOf(type, method), "");
-    if (options.all() || mark.equals(TWINS)) {
+    if (needsNoMark(second.test()) || mark.equals(TWINS)) {
       Hidden.run(instrument);
       boolean runsOnce =
           Hidden.get(
@@ -105,7 +108,7 @@ public final class TwinSelection {
     if (rehearsing != null && (isExcluded(type, name, mark) || globalMocks.get(type))) {
       rehearsing.exclude(name);
     }
-    if (!options.all() && !mark.equals(TWINS)) {
+    if (!needsNoMark(name) && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
     String always = whyOnce(type, method, name, mark);
@@ -120,13 +123,22 @@ public final class TwinSelection {
     return Mode.ONCE;
   }
 
+  /** Returns true if a test is to run as twins even without a mark. */
+  private boolean needsNoMark(String name) {
+    Rehearsing rehearsing = rounds.rehearsing();
+    return options.all() && (rehearsing == null || rehearsing.turnOf(name) != Turn.REHEARSALS);
+  }
+
   /** Returns why a test runs once even if it is marked, as a clause, or else null. */
   private @Nullable String whyOnce(
       Class<?> type, @Nullable Method method, String name, String mark) {
     Rehearsing rehearsing = rounds.rehearsing();
     if (isExcluded(type, name, mark)) {
       return "it is excluded";
-    } else if (mark.isEmpty() && rehearsing != null && rehearsing.usesDatabase(type)) {
+    } else if (mark.isEmpty()
+        && rehearsing != null
+        && rehearsing.turnOf(name) != Turn.TWINS
+        && rehearsing.usesDatabase(type)) {
       return "it uses a database, and is rehearsed instead";
     } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
       return "a static or constructor mock was opened before its set-up, and applies in one thread only";
@@ -174,7 +186,9 @@ public final class TwinSelection {
 
   /** Returns true if a failure of the current thread's test is to be reported as a skip. */
   public boolean excuses(Throwable failure) {
-    return (options.all() || rehearsalsBeforeFailure() != null)
+    Work work = Threads.current().history.work;
+    return (needsNoMark(work == null ? "" : work.test().name())
+            || rehearsalsBeforeFailure() != null)
         && decided.get() != Mode.STRICT
         && !(failure instanceof RaceFailure)
         && !(failure instanceof TestExtension.NotRun);
@@ -196,7 +210,7 @@ public final class TwinSelection {
 
   /** Ends the current thread's test, and counts it with this reason if no adapter has seen it. */
   public void finish(String test, String reason) {
-    if (decided.get() == null && options.all()) {
+    if (decided.get() == null && needsNoMark(test)) {
       Hidden.run(() -> log.addNotTwinned(test, reason));
     }
     decided.remove();

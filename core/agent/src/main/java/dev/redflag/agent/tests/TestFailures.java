@@ -78,7 +78,7 @@ public final class TestFailures {
     observer = only;
   }
 
-  TestObserver observer() {
+  public TestObserver observer() {
     return observer;
   }
 

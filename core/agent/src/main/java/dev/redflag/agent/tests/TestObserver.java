@@ -8,6 +8,14 @@ public interface TestObserver {
   /** The observer that changes nothing. */
   TestObserver NONE = new TestObserver() {};
 
+  /** How a test is repeated if the options ask for both rehearsals and twins. */
+  enum Turn {
+    /** It is rehearsed if it uses a database, and otherwise runs as twins. */
+    EITHER,
+    REHEARSALS,
+    TWINS
+  }
+
   /** Reports that a test, a method that sets up tests, or a container of tests starts. */
   default void onStart(TestCase test) {}
 
@@ -29,5 +37,10 @@ public interface TestObserver {
   /** Returns true if the test or the container of this name is skipped, without a notice. */
   default boolean leavesOut(String name) {
     return false;
+  }
+
+  /** Returns the turn of a test or a container. It takes no lock, so the hooks may be on. */
+  default Turn turnOf(String name) {
+    return Turn.EITHER;
   }
 }

@@ -38,6 +38,7 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
    * How a JVM that Redflag has started runs its tests.
    *
    * @param containers the outermost classes, in their order
+   * @param followers the tests that run as twins after all others were rehearsed
    * @param properties the system properties to set first
    * @param parameters the settings of the framework
    * @param oldFiles files that existed before the ordinary run, although they have changed since
@@ -49,6 +50,7 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
       Framework framework,
       List<String> engines,
       List<String> containers,
+      Set<String> followers,
       Map<String, String> properties,
       Map<String, String> parameters,
       Set<String> oldFiles,

@@ -44,6 +44,7 @@ final class TestWatch implements TestObserver {
   private final Set<String> admittedClasses = new HashSet<>();
 
   private final Set<String> ended = new HashSet<>();
+  private final Turns turns;
   private String lastClass = "";
   private long lastEnd = now();
   private boolean hasStartedTest;
@@ -54,6 +55,10 @@ final class TestWatch implements TestObserver {
     this.plan = plan;
     this.isWorker = isWorker;
     this.entered = new byte[plan == null ? MethodMarks.COUNT : 0];
+    this.turns =
+        (plan == null || plan.launch() == null)
+            ? new Turns(Map.of(), Set.of())
+            : new Turns(plan.lastStarts(), plan.launch().followers());
   }
 
   private static long now() {
@@ -94,7 +99,7 @@ final class TestWatch implements TestObserver {
     if (lastStart > 0 && launch != null && !hasStartedTest) {
       lastStart = Math.max(lastStart, launch.deadline());
     }
-    boolean isLeftOut = isStopped || now() > lastStart;
+    boolean isLeftOut = isStopped || now() > lastStart || turns.isTooEarly(name, now());
     if (!isLeftOut && name.indexOf('#') < 0) {
       admittedClasses.add(name);
     }
@@ -102,8 +107,14 @@ final class TestWatch implements TestObserver {
   }
 
   @Override
+  public Turn turnOf(String name) {
+    return turns.of(name);
+  }
+
+  @Override
   public synchronized void onStart(TestCase test) {
     JvmHook.onTestStart();
+    turns.onStart(test.name());
     running.put(test, now());
     lastClass = TestId.classOf(TestPlan.keyOf(test.name()));
     unclaimed.forEach(effect -> charge(lastClass, effect));

@@ -1,11 +1,15 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.agent.tests.TestObserver.Turn;
 import org.jspecify.annotations.Nullable;
 
 /** What the twins need to know about the rehearsals of the option {@code rows}. */
 public interface Rehearsing {
   /** Keeps the calls of a test from being rehearsed. */
   void exclude(String test);
+
+  /** Returns how a test or a container is repeated if the option {@code twins} is on too. */
+  Turn turnOf(String name);
 
   /** Returns true if the tests of a class are to be rehearsed instead of twinned. */
   boolean usesDatabase(Class<?> test);
