@@ -4,6 +4,7 @@ import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.shadow.Sweeper;
 import dev.redflag.runtime.thread.CallChain;
+import dev.redflag.runtime.thread.History;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Work;
@@ -23,6 +24,8 @@ public final class Tasks {
   private static final class Submission extends IdentityEntry {
     volatile @Nullable Work work;
 
+    volatile @Nullable History submitter;
+
     Submission(Object task, int hash) {
       super(task, hash);
     }
@@ -30,6 +33,7 @@ public final class Tasks {
     @Override
     protected void dispose() {
       work = null;
+      submitter = null;
     }
   }
 
@@ -52,13 +56,15 @@ public final class Tasks {
     // A runner's periodic task, which submits itself again, synchronizes with every test.
     boolean ofRunner = work == null && t.activity.precedesTests;
     TestCase test = ofRunner ? null : Attribution.likelyTest(t);
+    Submission submission = SUBMISSIONS.get(task);
+    submission.submitter = t.history;
     if (test == null) {
-      SUBMISSIONS.get(task).work = null;
+      submission.work = null;
     } else if (work != null && work.source() == Work.Source.TASK) {
-      SUBMISSIONS.get(task).work = work; // a subtask keeps the submission that the test made
+      submission.work = work; // a subtask keeps the submission that the test made
     } else {
       CallChain chain = test.tryRecordSubmission() ? new CallChain() : null;
-      SUBMISSIONS.get(task).work = new Work(test, Work.Source.TASK, chain);
+      submission.work = new Work(test, Work.Source.TASK, chain);
     }
   }
 
@@ -76,13 +82,19 @@ public final class Tasks {
 
   /**
    * Records that the current thread has taken a task from a queue. A worker now runs the task. A
-   * thread that runs a test itself still works for that test.
+   * thread that runs a test itself still works for that test. A thread's own submission, as to a
+   * cache's buffer, is no evidence of its test: it would outlast the test in an unknown pool.
    */
   public static void take(ThreadState t, Object task) {
     Work work = t.history.work;
-    if (work == null || work.source() != Work.Source.TEST) {
+    if ((work != null && work.isCertain()) ? work.source() == Work.Source.TASK : !isOwn(t, task)) {
       begin(t, task);
     }
+  }
+
+  private static boolean isOwn(ThreadState t, Object task) {
+    Submission submission = SUBMISSIONS.find(task);
+    return submission != null && submission.submitter == t.history;
   }
 
   /** Makes a new thread work for the test of the thread that starts it. */

@@ -45,6 +45,20 @@ class AttributionTest {
   }
 
   @Test
+  void aPooledThreadThatTakesItsOwnTaskDoesNotStayWithThatTest() {
+    Object buffered = new Object();
+    t.history.work = worker;
+    Tasks.submit(t, buffered);
+    Tasks.take(t, buffered);
+    Work afterwards = t.history.work;
+    RunningTests.finish(t, first, null);
+
+    assertThat(inNextTest(afterwards.atAccess()).tests())
+        .extracting(TestCase::name)
+        .containsExactly("second");
+  }
+
+  @Test
   void aThreadThatIsStillRunningBlamesItsTestIfItNeverMetTheNextOne() {
     RunningTests.finish(t, first, null);
     TestCase unknown = new TestCase("second", false, Epoch.of(t.number + 1, Epoch.MAX_CLOCK));
