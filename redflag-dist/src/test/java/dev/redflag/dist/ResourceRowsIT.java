@@ -45,6 +45,34 @@ class ResourceRowsIT {
     assertThat(log).contains("Rehearsed 0 of 4 writing methods.");
   }
 
+  @Test
+  void deepPlansForEachHandlerOfAResource() throws Exception {
+    String log =
+        Maven.run(
+                Maven.withPlugin("feeds"),
+                "redflag:deep",
+                "-Dtest=ArchiveChecks#adds",
+                "-Dredflag.total=1s",
+                "-DargLine=-XX:TieredStopAtLevel=1")
+            .failed();
+
+    assertThat(log).contains("Rehearsed 0 of 3 writing methods.");
+  }
+
+  @Test
+  void aHandlerIsNotChargedWithALaterTransactionOfItsThread() throws Exception {
+    String log =
+        Maven.run(
+                Maven.withPlugin("feeds"),
+                "verify",
+                "-Dtest=ArchiveChecks",
+                "-Dredflag.rows",
+                "-DargLine=-XX:TieredStopAtLevel=1")
+            .passed();
+
+    assertThat(log).contains("Audit.toResponse").doesNotContain("ArchiveResource.findMissing");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"jersey", "resteasy"})
   void eachCallHasItsOwnSessionAndLeavesTheResponseAlone(String framework) throws Exception {

@@ -27,6 +27,10 @@ final class UncomparedWriters {
 
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
 
+  /** Matches the methods that may end a handler's transaction, and the lack of any method. */
+  private static final Pattern AROUND_HANDLER =
+      Pattern.compile("(?i)|.*(filter|interceptor|listener).*");
+
   private final CodeRoles roles;
   private final RehearsalLog log;
   private final TestFailures tests;
@@ -116,8 +120,8 @@ final class UncomparedWriters {
                 name, (roles.isWrittenMain(type) && !type.contains("$$")) ? name : entry);
       }
     }
-    return (isInCommit && !names.containsValue(entry) && !latestHandler.get().isEmpty())
-        ? latestHandler.get()
-        : entry;
+    boolean commitsForHandler =
+        isInCommit && !names.containsValue(entry) && AROUND_HANDLER.matcher(entry).matches();
+    return (commitsForHandler && !latestHandler.get().isEmpty()) ? latestHandler.get() : entry;
   }
 }

@@ -39,7 +39,7 @@ public final class GeneratedNames {
           "$quarkusjackson",
           "$$QuarkusRestClient",
           "$$CDIWrapper",
-          "_Subclass$$",
+          "_Subclass$",
           "_Bean$$",
           "_ProducerMethod_",
           "_ProducerField_",

@@ -13,6 +13,7 @@ class GeneratedNamesTest {
       strings = {
         "a.Cart_Subclass",
         "a.Cart_Subclass$$function$$3",
+        "a.Cart_Subclass$0",
         "a.Cart_ClientProxy",
         "a.Cart_ProducerMethod_clock_8f2a_ClientProxy",
         "a.Cart$quarkusrestinvoker$add_5f1c09",

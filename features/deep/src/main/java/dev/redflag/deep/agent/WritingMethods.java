@@ -22,9 +22,10 @@ final class WritingMethods {
         new ClassValue<>() {
           @Override
           protected ClassRoles.ClassRole computeValue(Class<?> type) {
-            return type.getClassLoader() == null
+            // A generated invoker has one method for all handlers of its class.
+            return (type.getClassLoader() == null || GeneratedNames.isGenerated(type.getName()))
                 ? ClassRoles.ClassRole.FRAMEWORK
-                : classes.of(nameOf(type), type.getProtectionDomain());
+                : classes.of(type.getName(), type.getProtectionDomain());
           }
         };
   }
@@ -42,15 +43,12 @@ final class WritingMethods {
     String entry = null;
     for (Iterator<StackWalker.StackFrame> each = frames.iterator(); each.hasNext(); ) {
       StackWalker.StackFrame frame = each.next();
-      Class<?> type = frame.getDeclaringClass();
-      ClassRoles.ClassRole role = roles.get(userClassOf(type));
+      Class<?> type = userClassOf(frame.getDeclaringClass());
+      ClassRoles.ClassRole role = roles.get(type);
       if (entry != null && (role == ClassRoles.ClassRole.TEST || isFilter(frame.getMethodName()))) {
         break;
       } else if (role == ClassRoles.ClassRole.MAIN && !frame.getMethodName().startsWith("<")) {
-        entry =
-            nameOf(userClassOf(type))
-                + '.'
-                + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
+        entry = type.getName() + '.' + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
       }
     }
     return Optional.ofNullable(entry);
@@ -67,14 +65,8 @@ final class WritingMethods {
       return type.getInterfaces()[0];
     }
     Class<?> parent = type.getSuperclass();
-    return (parent != null
-            && type.getName().startsWith(parent.getName())
-            && nameOf(type).equals(parent.getName()))
+    return (parent != null && GeneratedNames.userClass(type.getName()).equals(parent.getName()))
         ? parent
         : type;
-  }
-
-  private static String nameOf(Class<?> type) {
-    return GeneratedNames.userClass(type.getName());
   }
 }
