@@ -318,8 +318,7 @@ final class Repeater {
     }
     return Stream.concat(
             Stream.ofNullable(
-                RowCoverage.of(
-                    all.rehearsals(), agenda, ledgerOf(Step.REHEARSALS).usedMillis, totalMillis)),
+                RowCoverage.of(all.rehearsals(), agenda, ledgerOf(Step.REHEARSALS), totalMillis)),
             ledgers.values().stream().flatMap(ledger -> Stream.ofNullable(ledger.summary())))
         .toList();
   }

@@ -17,13 +17,9 @@ final class RowCoverage {
 
   private RowCoverage() {}
 
-  /**
-   * Returns the sentence, or null if rehearsals had no test.
-   *
-   * @param usedMillis the time that rehearsals have had
-   */
+  /** Returns the sentences, or null if rehearsals had no test. */
   static @Nullable String of(
-      @Nullable Rehearsals done, Agenda agenda, long usedMillis, long totalMillis) {
+      @Nullable Rehearsals done, Agenda agenda, StepLedger ledger, long totalMillis) {
     List<Task> tasks = agenda.tasksOf(Step.REHEARSALS);
     if (tasks.isEmpty()) {
       return null;
@@ -39,6 +35,8 @@ final class RowCoverage {
     remaining.forEach(task -> unreached.addAll(task.covers));
     tasks.stream().filter(Task::isCovered).forEach(task -> unreached.removeAll(task.covers));
     methods.addAll(unreached);
+    int reachable = methods.size();
+    methods.addAll(ofLeftOutTests(tasks, ledger, methods));
     if (methods.isEmpty()) {
       return "no method of main code was seen to write to a database.";
     }
@@ -46,11 +44,32 @@ final class RowCoverage {
     return "rehearsed %d of %s."
             .formatted(rehearsals.methods().size(), Plural.of(methods.size(), "writing method"))
         + (uncompared == 0 ? "" : " The report says why " + uncompared + " could not be compared.")
-        + (methods.size() == tried
+        + (methods.size() == reachable
             ? ""
-            : " All of them need about total="
-                + minutesFor(tasks, remaining, usedMillis, totalMillis)
+            : " The tests of " + (methods.size() - reachable) + " were left out.")
+        + (reachable == tried
+            ? ""
+            : (methods.size() == reachable ? " All of them" : " The others")
+                + " need about total="
+                + minutesFor(tasks, remaining, ledger.usedMillis, totalMillis)
                 + "m.");
+  }
+
+  /** Returns the other methods that wrote for a test which has failed or may not be repeated. */
+  private static List<String> ofLeftOutTests(
+      List<Task> tasks, StepLedger ledger, Set<Object> counted) {
+    Set<String> names = new HashSet<>();
+    counted.forEach(method -> names.add(withoutClass(method.toString())));
+    return tasks.stream()
+        .flatMap(task -> task.type.writers.entrySet().stream())
+        .filter(test -> ledger.hasLeftOut(test.getKey()))
+        .flatMap(test -> test.getValue().stream())
+        .filter(method -> !names.contains(withoutClass(method)))
+        .toList();
+  }
+
+  private static String withoutClass(String method) {
+    return method.substring(method.lastIndexOf('.') + 1);
   }
 
   /** Corrects the estimates by the time that the finished tasks have taken. */

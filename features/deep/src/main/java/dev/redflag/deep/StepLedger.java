@@ -75,6 +75,10 @@ final class StepLedger {
     }
   }
 
+  boolean hasLeftOut(String test) {
+    return missed.containsKey(test);
+  }
+
   int countPlanned() {
     return planned.size();
   }

@@ -300,6 +300,17 @@ class DeepRunTest {
   }
 
   @Test
+  void theWritingMethodsOfATestThatIsLeftOutStayInTheCount() throws Exception {
+    passed("A#a", 0, "WRITER Users.reset", "WRITER Users.confirm");
+    passed("B#b", 0, "ENTERED 0");
+    outcome = test -> test.equals("A#a") ? "FAILED\tA#a\t" : "PASSED\t" + test + "\t1 0";
+    execute(Map.of(Option.TWINS, "false"));
+    assertThat(answer)
+        .contains("Rehearsed 0 of 2 writing methods. The tests of 2 were left out.")
+        .doesNotContain("need about");
+  }
+
+  @Test
   void aRunThatCannotStartARepetitionDoesNotPassAndSaysWhatItNeeds() throws Exception {
     passed("A#a", 600, "WRITER join", "WRITER leave");
     Run run = execute(Map.of(Option.TOTAL, "5m"));
