@@ -181,23 +181,23 @@ final class Repeater {
   private synchronized RepetitionResult record(Repetition repetition, long start)
       throws IOException {
     current = null;
-    Step step = repetition.step;
-    RepetitionResult result = RepetitionResult.of(repetition, step, tool, !isStopped);
+    List<RepetitionResult> results = RepetitionResult.read(repetition, tool, !isStopped);
+    RepetitionResult result = results.get(0);
     discoveries.add(repetition, result.run());
-    account(repetition, step, result);
+    results.forEach(each -> account(repetition, each));
     long end = now();
-    for (Step follower : repetition.steps().subList(1, repetition.steps().size())) {
-      account(repetition, follower, RepetitionResult.of(repetition, follower, tool, !isStopped));
-      end = Math.min(end, Collections.max(repetition.testsOf(step).values()));
+    if (results.size() > 1) { // The time after the first step's share went to the twins.
+      end = Math.min(end, Collections.max(repetition.testsOf(repetition.step).values()));
     }
-    ledgerOf(step).usedMillis += end - start;
+    ledgerOf(repetition.step).usedMillis += end - start;
     if (result.needsTestJvm()) {
       agenda.exploreInPlace(repetition.launch);
     }
     return result;
   }
 
-  private void account(Repetition repetition, Step step, RepetitionResult result) {
+  private void account(Repetition repetition, RepetitionResult result) {
+    Step step = result.step();
     ledgerOf(step).add(repetition, result);
     Set<String> done = new HashSet<>(result.finished());
     done.addAll(result.leftOut().keySet());
@@ -294,8 +294,7 @@ final class Repeater {
     try {
       if (current != null) {
         runs.add(
-            Discoveries.judge(
-                current, RepetitionResult.of(current, current.step, tool, false).run()));
+            Discoveries.judge(current, RepetitionResult.read(current, tool, false).get(0).run()));
       }
     } catch (IOException e) {
       // A JVM is replacing its files. They are read again when it has ended.

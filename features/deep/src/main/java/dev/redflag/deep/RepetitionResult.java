@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsTestJvm whether some tests still wait, because a worker could not set them up
  */
 record RepetitionResult(
+    Step step,
     Run run,
     Set<String> finished,
     Map<String, Miss> leftOut,
@@ -75,12 +76,28 @@ record RepetitionResult(
     }
   }
 
-  /** Reads the files of a repetition, which may still be running. */
-  static RepetitionResult of(Repetition repetition, Step step, Tool tool, boolean hasEnded)
+  /**
+   * Reads the files of a repetition, which may still be running. Returns a result for each of its
+   * steps, in their order.
+   */
+  static List<RepetitionResult> read(Repetition repetition, Tool tool, boolean hasEnded)
       throws IOException {
     List<TestLog.Line> lines = repetition.log();
     SessionFolder.Outcome outcome = repetition.outcome();
     Run run = outcome.merged(tool);
+    boolean hasNotStarted = hasEnded && outcome.attached() == 0;
+    return repetition.steps().stream()
+        .map(step -> of(repetition, step, lines, run, hasEnded, hasNotStarted))
+        .toList();
+  }
+
+  private static RepetitionResult of(
+      Repetition repetition,
+      Step step,
+      List<TestLog.Line> lines,
+      Run run,
+      boolean hasEnded,
+      boolean hasNotStarted) {
     Map<String, Long> planned = repetition.testsOf(step);
     Map<String, Miss> missed = new TreeMap<>();
     Set<String> passed = new TreeSet<>();
@@ -145,14 +162,14 @@ record RepetitionResult(
             .findFirst()
             .orElse("");
     Step reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
-    Run kept = keptPartOf(run, repetition, reached, missed, hasEnded && outcome.attached() == 0);
+    Run kept = keptPartOf(run, repetition, reached, missed, hasNotStarted);
     boolean hasChecked = !passed.isEmpty() || hasChecked(step, kept);
     passed.removeAll(missed.keySet());
     boolean needsTestJvm = false;
     for (String test : failedInWorker(run.exploration())) {
       needsTestJvm |= missed.remove(test, Miss.NOT_EXPLORED);
     }
-    return new RepetitionResult(kept, passed, missed, cause, hasChecked, needsTestJvm);
+    return new RepetitionResult(step, kept, passed, missed, cause, hasChecked, needsTestJvm);
   }
 
   private static List<String> failedInWorker(@Nullable Exploration exploration) {

@@ -35,37 +35,38 @@ final class RowCoverage {
     remaining.forEach(task -> unreached.addAll(task.covers));
     tasks.stream().filter(Task::isCovered).forEach(task -> unreached.removeAll(task.covers));
     methods.addAll(unreached);
-    int reachable = methods.size();
-    methods.addAll(ofLeftOutTests(tasks, ledger, methods));
-    if (methods.isEmpty()) {
+    int leftOut = countOfLeftOutTests(tasks, ledger, methods);
+    int all = methods.size() + leftOut;
+    if (all == 0) {
       return "no method of main code was seen to write to a database.";
     }
     int uncompared = tried - rehearsals.methods().size();
     return "rehearsed %d of %s."
-            .formatted(rehearsals.methods().size(), Plural.of(methods.size(), "writing method"))
+            .formatted(rehearsals.methods().size(), Plural.of(all, "writing method"))
         + (uncompared == 0 ? "" : " The report says why " + uncompared + " could not be compared.")
-        + (methods.size() == reachable
+        + (leftOut == 0
             ? ""
-            : " The tests of " + (methods.size() - reachable) + " were left out.")
-        + (reachable == tried
+            : " Rehearsals did not reach " + leftOut + " of them, because tests were left out.")
+        + (methods.size() == tried
             ? ""
-            : (methods.size() == reachable ? " All of them" : " The others")
+            : (leftOut == 0 ? " All of them" : " The others")
                 + " need about total="
                 + minutesFor(tasks, remaining, ledger.usedMillis, totalMillis)
                 + "m.");
   }
 
-  /** Returns the other methods that wrote for a test which has failed or may not be repeated. */
-  private static List<String> ofLeftOutTests(
-      List<Task> tasks, StepLedger ledger, Set<Object> counted) {
+  /** Counts the other writing methods of the tests that failed or were stopped in a repetition. */
+  private static int countOfLeftOutTests(List<Task> tasks, StepLedger ledger, Set<Object> counted) {
     Set<String> names = new HashSet<>();
     counted.forEach(method -> names.add(withoutClass(method.toString())));
-    return tasks.stream()
-        .flatMap(task -> task.type.writers.entrySet().stream())
-        .filter(test -> ledger.hasLeftOut(test.getKey()))
-        .flatMap(test -> test.getValue().stream())
-        .filter(method -> !names.contains(withoutClass(method)))
-        .toList();
+    return (int)
+        tasks.stream()
+            .flatMap(task -> task.type.writers.entrySet().stream())
+            .filter(test -> ledger.hasLeftOut(test.getKey()))
+            .flatMap(test -> test.getValue().stream())
+            .filter(method -> !names.contains(withoutClass(method)))
+            .distinct()
+            .count();
   }
 
   private static String withoutClass(String method) {

@@ -306,7 +306,8 @@ class DeepRunTest {
     outcome = test -> test.equals("A#a") ? "FAILED\tA#a\t" : "PASSED\t" + test + "\t1 0";
     execute(Map.of(Option.TWINS, "false"));
     assertThat(answer)
-        .contains("Rehearsed 0 of 2 writing methods. The tests of 2 were left out.")
+        .contains(
+            "Rehearsed 0 of 2 writing methods. Rehearsals did not reach 2 of them, because tests were left out.")
         .doesNotContain("need about");
   }
 

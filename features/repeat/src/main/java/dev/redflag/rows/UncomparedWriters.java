@@ -27,9 +27,8 @@ final class UncomparedWriters {
 
   private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
 
-  /** Matches the methods that may end a handler's transaction, and the lack of any method. */
-  private static final Pattern AROUND_HANDLER =
-      Pattern.compile("(?i)|.*(filter|interceptor|listener).*");
+  /** Occurs in the names of the classes and methods that may commit for a handler. */
+  private static final Pattern AROUND_HANDLER = Pattern.compile("(?i)filter|interceptor|listener");
 
   private final CodeRoles roles;
   private final RehearsalLog log;
@@ -121,7 +120,9 @@ final class UncomparedWriters {
       }
     }
     boolean commitsForHandler =
-        isInCommit && !names.containsValue(entry) && AROUND_HANDLER.matcher(entry).matches();
+        isInCommit
+            && !names.containsValue(entry)
+            && (entry.isEmpty() || AROUND_HANDLER.matcher(entry).find());
     return (commitsForHandler && !latestHandler.get().isEmpty()) ? latestHandler.get() : entry;
   }
 }

@@ -71,7 +71,7 @@ public final class TwinSelection {
   public void prepare(
       Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
     String mark = Hidden.get(() -> markOf(type, method), "");
-    if (needsNoMark(second.test()) || mark.equals(TWINS)) {
+    if (isSelectedByOption(second.test()) || mark.equals(TWINS)) {
       Hidden.run(instrument);
       boolean runsOnce =
           Hidden.get(
@@ -108,7 +108,7 @@ public final class TwinSelection {
     if (rehearsing != null && (isExcluded(type, name, mark) || globalMocks.get(type))) {
       rehearsing.exclude(name);
     }
-    if (!needsNoMark(name) && !mark.equals(TWINS)) {
+    if (!isSelectedByOption(name) && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
     String always = whyOnce(type, method, name, mark);
@@ -123,8 +123,8 @@ public final class TwinSelection {
     return Mode.ONCE;
   }
 
-  /** Returns true if a test is to run as twins even without a mark. */
-  private boolean needsNoMark(String name) {
+  /** Returns true if the option {@code twins} selects a test, so that it needs no annotation. */
+  private boolean isSelectedByOption(String name) {
     Rehearsing rehearsing = rounds.rehearsing();
     return options.all() && (rehearsing == null || rehearsing.turnOf(name) != Turn.REHEARSALS);
   }
@@ -187,7 +187,7 @@ public final class TwinSelection {
   /** Returns true if a failure of the current thread's test is to be reported as a skip. */
   public boolean excuses(Throwable failure) {
     Work work = Threads.current().history.work;
-    return (needsNoMark(work == null ? "" : work.test().name())
+    return (isSelectedByOption(work == null ? "" : work.test().name())
             || rehearsalsBeforeFailure() != null)
         && decided.get() != Mode.STRICT
         && !(failure instanceof RaceFailure)
@@ -210,7 +210,7 @@ public final class TwinSelection {
 
   /** Ends the current thread's test, and counts it with this reason if no adapter has seen it. */
   public void finish(String test, String reason) {
-    if (decided.get() == null && needsNoMark(test)) {
+    if (decided.get() == null && isSelectedByOption(test)) {
       Hidden.run(() -> log.addNotTwinned(test, reason));
     }
     decided.remove();

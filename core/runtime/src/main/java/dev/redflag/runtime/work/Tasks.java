@@ -70,31 +70,36 @@ public final class Tasks {
 
   /** Makes the current thread work for the test that submitted a task. */
   public static void begin(ThreadState t, Object task) {
-    Submission submission = RunningTests.haveStarted() ? SUBMISSIONS.find(task) : null;
+    Submission submission = find(task);
     if (submission != null) {
-      Work work = submission.work;
-      t.history.workFor(work);
-      if (work != null) {
-        TestThreads.onWork(t, work.test());
-      }
+      adopt(t, submission.work);
     }
   }
 
   /**
    * Records that the current thread has taken a task from a queue. A worker now runs the task. A
-   * thread that runs a test itself still works for that test. A thread's own submission, as to a
-   * cache's buffer, is no evidence of its test: it would outlast the test in an unknown pool.
+   * thread that runs a test itself still works for that test.
    */
   public static void take(ThreadState t, Object task) {
     Work work = t.history.work;
-    if ((work != null && work.isCertain()) ? work.source() == Work.Source.TASK : !isOwn(t, task)) {
-      begin(t, task);
+    Submission submission = (work != null && work.source() == Work.Source.TEST) ? null : find(task);
+    // A thread's own submission, such as an entry in a cache's write buffer, must not turn a guess
+    // into a certainty. If its pool is not modelled, no later task would correct the test.
+    boolean isGuessed = work == null || !work.isCertain();
+    if (submission != null && !(isGuessed && submission.submitter == t.history)) {
+      adopt(t, submission.work);
     }
   }
 
-  private static boolean isOwn(ThreadState t, Object task) {
-    Submission submission = SUBMISSIONS.find(task);
-    return submission != null && submission.submitter == t.history;
+  private static @Nullable Submission find(Object task) {
+    return RunningTests.haveStarted() ? SUBMISSIONS.find(task) : null;
+  }
+
+  private static void adopt(ThreadState t, @Nullable Work work) {
+    t.history.workFor(work);
+    if (work != null) {
+      TestThreads.onWork(t, work.test());
+    }
   }
 
   /** Makes a new thread work for the test of the thread that starts it. */
