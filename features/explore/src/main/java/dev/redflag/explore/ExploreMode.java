@@ -74,7 +74,8 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     PointTransformer points =
         new PointTransformer(
             project, replay == null ? options.explore().weakMemory() : replay.rules().weakMemory());
-    Installed full = new FullMode(options).install(suppressions, instrumentation);
+    Installed full =
+        new FullMode(options, /* replayable= */ true).install(suppressions, instrumentation);
     if (options.pruning().has(Optimization.COMPILER_DIRECTIVES)) {
       CompilerDirectives.excludeC2(instrumentation); // Each schedule loads its classes again.
     }

@@ -6,6 +6,9 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
+import dev.redflag.runtime.hot.CoarseChecks;
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.fast.SharedSites;
 import dev.redflag.runtime.race.Stacks;
@@ -95,6 +98,9 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
+    if (HotSites.use(site) && tryStoreField(t, target, slot, site, write)) {
+      return true;
+    }
     return counts(t) == null
         && !ExcusedSites.contains(site)
         && OwnerAccesses.tryRecordField(t, target, slot, site, write);
@@ -102,8 +108,22 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   @ForceInline
+  public boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
+    return !FastTrackAtomics.mayExist(target, site)
+        && OwnerStores.tryRecord(
+            t, target, Slot.writeOffset(slot), Slot.readOffset(slot), site, write);
+  }
+
+  @Override
+  @ForceInline
   public boolean tryRecordOwnElement(
       ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    if (!CoarseChecks.allow(t, shadow, index, index + 1, write)) {
+      return false;
+    }
+    if (HotSites.isHot(site) && OwnerAccesses.tryStoreElement(t, shadow, index, site, write)) {
+      return true;
+    }
     return counts(t) == null
         && !ExcusedSites.contains(site)
         && OwnerAccesses.tryRecordElement(t, shadow, index, site, write);
@@ -115,6 +135,12 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     return counts(t) != null || ExcusedSites.contains(site)
         ? from
         : StridedAccesses.record(t, shadow, from, to, stride, site, write);
+  }
+
+  @Override
+  public void end(ThreadState t, SyncObject ended) {
+    HotSites.onThreadEnd(t);
+    super.end(t, ended);
   }
 
   @Override
@@ -172,7 +198,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
         && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryReadExclusive(t, base, slot, site, w, r);
       if (recorded && RangedAccesses.state(side, slot) == ranges) {
-        return FastTrackAtomics.raceWith(t, slot, side, site, false);
+        return finish(t, false, slot, side, site, false);
       }
     }
     return readSlow(t, base, slot, side, site);
@@ -189,7 +215,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
         && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryWriteExclusive(t, base, slot, site, w, r);
       if (recorded && RangedAccesses.state(side, slot) == ranges) {
-        return FastTrackAtomics.raceWith(t, slot, side, site, true);
+        return finish(t, false, slot, side, site, true);
       }
     }
     return writeSlow(t, base, slot, side, site);
@@ -204,8 +230,8 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (ExcusedAccesses.includes(site, slot)) {
       return accessExcused(t, base, slot, side, site, false, false);
     }
-    return RangedAccesses.access(t, base, slot, side, site, false, counts(t))
-        || FastTrackAtomics.raceWith(t, slot, side, site, false);
+    boolean race = RangedAccesses.access(t, base, slot, side, site, false, counts(t));
+    return finish(t, race, slot, side, site, false);
   }
 
   @DontInline
@@ -213,8 +239,23 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (ExcusedAccesses.includes(site, slot)) {
       return accessExcused(t, base, slot, side, site, true, false);
     }
-    return RangedAccesses.access(t, base, slot, side, site, true, counts(t))
-        || FastTrackAtomics.raceWith(t, slot, side, site, true);
+    boolean race = RangedAccesses.access(t, base, slot, side, site, true, counts(t));
+    return finish(t, race, slot, side, site, true);
+  }
+
+  /** Checks a plain access that the words hold against the histories beside them. */
+  private static boolean finish(
+      ThreadState t, boolean hasRace, long slot, Object side, int site, boolean write) {
+    boolean race = hasRace || FastTrackAtomics.raceWith(t, slot, side, site, write);
+    return CoarseChecks.finish(t, race, side, Slot.ordinal(slot), site, write, true);
+  }
+
+  /** Checks an access that the words do not hold against the histories beside them. */
+  private static boolean finishCheck(
+      ThreadState t, Object base, long slot, Object side, int site, boolean write, boolean atomic) {
+    boolean inWords = RangedAccesses.check(t, base, slot, side, site, write);
+    boolean race = FastTrackAtomics.finishCheck(t, slot, side, site, write, atomic, inWords);
+    return CoarseChecks.finish(t, race, side, Slot.ordinal(slot), site, write, false);
   }
 
   @Override
@@ -226,17 +267,13 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   public boolean checkRead(ThreadState t, Object base, long slot, Object side, int site) {
-    boolean race = RangedAccesses.check(t, base, slot, side, site, false);
-    return FastTrackAtomics.finishCheck(
-        t, slot, side, site, false, FastTrackAtomics.isAtomic(site), race);
+    return finishCheck(t, base, slot, side, site, false, FastTrackAtomics.isAtomic(site));
   }
 
   @Override
   public boolean checkAtomicRead(
       ThreadState t, Object base, long slot, Object side, int site, HeldReads held) {
-    boolean race = RangedAccesses.check(t, base, slot, side, site, false);
-    return FastTrackAtomics.finishCheck(t, slot, side, site, false, true, race)
-        && held.isStillValid();
+    return finishCheck(t, base, slot, side, site, false, true) && held.isStillValid();
   }
 
   @Override
@@ -288,7 +325,6 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
       }
     }
     Stacks.remember(t, site);
-    boolean race = RangedAccesses.check(t, base, slot, side, site, write);
-    return FastTrackAtomics.finishCheck(t, slot, side, site, write, atomic, race);
+    return finishCheck(t, base, slot, side, site, write, atomic);
   }
 }

@@ -82,8 +82,9 @@ final class FastTrackRules {
       return racesWithWrite(t, w) || racesWithRead(t, r);
     }
     // [FT WRITE SHARED]: assert W_x ≼ C_t; assert R_x ⊑ C_t; R_x := ⊥
-    boolean race = racesWithWrite(t, w) || racesWithReads(t, SharedReaders.get(slot, side, site));
-    SharedReaders.clear(slot, side, site);
+    boolean race =
+        racesWithWrite(t, w) || racesWithReads(t, SharedReaders.get(r, slot, side, site));
+    SharedReaders.clear(r, slot, side, site);
     ShadowWords.clearReadWord(base, slot);
     return race;
   }

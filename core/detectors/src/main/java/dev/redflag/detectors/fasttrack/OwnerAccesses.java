@@ -1,6 +1,7 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
@@ -21,6 +22,24 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class OwnerAccesses {
   private OwnerAccesses() {}
+
+  /** Records an access to an element at a hot site without a fence, if that is possible. */
+  @ForceInline
+  static boolean tryStoreElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    long[] words = shadow.words(index);
+    int i = TableShadow.wordIndex(index);
+    return words != null
+        && index >= 0
+        && index < shadow.length()
+        && hasOnlyWords(shadow, RangedAccesses.state(shadow, index))
+        && OwnerStores.tryRecord(t, words, offset(i), offset(i + 1), site, write);
+  }
+
+  @ForceInline
+  private static boolean hasOnlyWords(TableShadow shadow, int ranges) {
+    return !ElementRuns.isOpen(ranges) && shadow.atomics() == null && !shadow.isStale();
+  }
 
   /** Records an access to a field of an object. Returns false if the general path must do so. */
   @ForceInline
@@ -52,7 +71,7 @@ final class OwnerAccesses {
       return false;
     }
     int ranges = RangedAccesses.state(shadow, index);
-    if (ElementRuns.isOpen(ranges) || shadow.atomics() != null || shadow.isStale()) {
+    if (!hasOnlyWords(shadow, ranges)) {
       return false;
     }
     int i = TableShadow.wordIndex(index);
@@ -75,7 +94,9 @@ final class OwnerAccesses {
   @ForceInline
   private static boolean tryReplace(
       ThreadState t, Object base, long offset, long previous, long otherWord, int site) {
-    if (!isOwn(t, previous) || !isOwn(t, otherWord) || t.heldReads != null) {
+    if (!OwnerStores.isOwn(t, previous)
+        || !OwnerStores.isOwn(t, otherWord)
+        || t.heldReads != null) {
       return false;
     }
     if (!Stacks.trySkip(t, site)) {
@@ -87,12 +108,6 @@ final class OwnerAccesses {
 
   private static void undo(ThreadState t, Object base, long offset, long previous, int site) {
     Memory.U.compareAndSetLong(base, offset, Epoch.at(t.epoch, site), previous);
-  }
-
-  /** Locked and read-shared words have thread ids that no thread has. */
-  @ForceInline
-  private static boolean isOwn(ThreadState t, long word) {
-    return Epoch.thread(word) == t.number || word == Epoch.NONE;
   }
 
   @ForceInline

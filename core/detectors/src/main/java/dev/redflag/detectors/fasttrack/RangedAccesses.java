@@ -1,6 +1,7 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.hot.CoarseChecks;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.Slot;
@@ -140,9 +141,9 @@ final class RangedAccesses {
       int done;
       ranges.lock();
       ranges.open();
-      if (shadow.atomics() != null) {
+      if (shadow.atomics() != null || !CoarseChecks.allow(t, shadow, i, end, write)) {
         ranges.unlock();
-        return i; // each element must be checked against its atomic accesses
+        return i; // each element must be checked against the history beside its words
       }
       try {
         done = write ? range.write(t, i, end, site) : range.read(t, i, end, site);

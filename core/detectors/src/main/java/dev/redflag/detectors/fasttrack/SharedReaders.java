@@ -1,19 +1,23 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.clock.FrozenWord;
+import dev.redflag.runtime.hot.FrozenReads;
 import dev.redflag.runtime.shadow.ReadPlanes;
 import dev.redflag.runtime.shadow.ReadSets;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.SideAccess;
 import dev.redflag.runtime.thread.ThreadState;
+import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * The read vector of a read-shared location: the last read epoch of each thread. A field keeps it
  * in its object's {@link ReadSets}, and a table shadow in its {@link ReadPlanes}. The caller of
- * each method holds the location's lock.
+ * each method holds the location's lock. A frozen location has further entries in {@link
+ * FrozenReads}.
  */
 @NullMarked
 final class SharedReaders {
@@ -58,7 +62,18 @@ final class SharedReaders {
   }
 
   /** Returns the entries. Some may be {@link Epoch#NONE}. */
-  static long[] get(long slot, Object side, int site) {
+  static long[] get(long readWord, long slot, Object side, int site) {
+    long[] reads = get(slot, side, site);
+    if (!FrozenWord.isFrozen(readWord)) {
+      return reads;
+    }
+    long[] frozen = FrozenReads.readsOf(readWord);
+    long[] all = Arrays.copyOf(reads, reads.length + frozen.length);
+    System.arraycopy(frozen, 0, all, reads.length, frozen.length);
+    return all;
+  }
+
+  private static long[] get(long slot, Object side, int site) {
     int location = Slot.ordinal(slot);
     long[] reads =
         side instanceof TableShadow shadow
@@ -68,7 +83,10 @@ final class SharedReaders {
   }
 
   /** Drops the vector. Planes keep their entries, which are all real reads. */
-  static void clear(long slot, Object side, int site) {
+  static void clear(long readWord, long slot, Object side, int site) {
+    if (FrozenWord.isFrozen(readWord)) {
+      FrozenReads.onWrite(readWord);
+    }
     if (!(side instanceof TableShadow)) {
       SideAccess.get(side, site).put(Slot.ordinal(slot), null);
     }

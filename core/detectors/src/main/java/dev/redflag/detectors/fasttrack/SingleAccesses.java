@@ -1,6 +1,9 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.clock.FrozenWord;
+import dev.redflag.runtime.hot.FrozenReads;
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
@@ -39,10 +42,18 @@ final class SingleAccesses {
         counts.readExclusive++;
       }
     } else if (Epoch.isShared(r) && w != Epoch.LOCKED && FastTrackRules.happensBefore(w, t)) {
+      if (FrozenWord.isFrozen(r)
+          && HotSites.isHot(site)
+          && FrozenReads.tryRecord(t, base, w, r, site)) {
+        return false;
+      }
       recorded =
           side instanceof TableShadow shadow
               ? LockFreeRules.tryReadSharedInTable(t, base, slot, shadow, site, w, r, counts)
               : LockFreeRules.tryReadSharedInField(t, base, slot, side, site, w, counts);
+      if (recorded) {
+        FrozenReads.onSharedRead(t, base, Slot.readOffset(slot), r, site);
+      }
     }
     return recorded ? false : readLocked(t, base, slot, side, site, counts);
   }
@@ -132,7 +143,7 @@ final class SingleAccesses {
       }
       long r = ShadowWords.readWord(base, slot);
       return Epoch.isShared(r)
-          ? FastTrackRules.racesWithReads(t, SharedReaders.get(slot, side, site))
+          ? FastTrackRules.racesWithReads(t, SharedReaders.get(r, slot, side, site))
           : FastTrackRules.racesWithRead(t, r);
     } finally {
       Memory.U.putLongRelease(base, writeOffset, w);

@@ -1,6 +1,7 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.hot.CoarseChecks;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
@@ -48,7 +49,9 @@ final class StridedAccesses {
     ranges.lock();
     try {
       ranges.open();
-      if (ranges.count() == 0 && shadow.atomics() == null) {
+      if (ranges.count() == 0
+          && shadow.atomics() == null
+          && CoarseChecks.allow(t, shadow, from, end, write)) {
         done = recordLocked(t, words, from, end, stride, site, write);
       }
     } finally {

@@ -33,7 +33,9 @@ public enum Optimization {
   /** Has no effect. Its switch is accepted for compatibility. */
   PUT_OFF_RELEASES,
   /** HotSpot is told what to inline and to compile: decisions.md. */
-  COMPILER_DIRECTIVES;
+  COMPILER_DIRECTIVES,
+  /** A site that has long run without a race gets cheaper rules: instrumentation.md. */
+  HOT_SITES;
 
   /** The word of the option {@code prune} that turns it off, as {@code no-counted-loops}. */
   public String offWord() {

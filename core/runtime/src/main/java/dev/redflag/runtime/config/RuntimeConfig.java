@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param fieldFilter selects the fields that are checked; all are if it is null
  * @param retireAfter in fast mode, how many executions of a site are checked per thread; otherwise
  *     0
+ * @param hotLimits when the rules for hot sites apply; null if they never do
  */
 @NullMarked
 public record RuntimeConfig(
@@ -20,7 +21,8 @@ public record RuntimeConfig(
     int historySize,
     @Nullable Aims aims,
     @Nullable FieldFilter fieldFilter,
-    int retireAfter) {
+    int retireAfter,
+    @Nullable HotLimits hotLimits) {
   /** The history size if none is configured. */
   public static final int DEFAULT_HISTORY_SIZE = 128;
 
@@ -54,7 +56,7 @@ public record RuntimeConfig(
 
   private static synchronized RuntimeConfig installDefaults() {
     if (installed == null) {
-      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, null, null, 0);
+      installed = new RuntimeConfig(ShadowLayout.WORDS, DEFAULT_HISTORY_SIZE, null, null, 0, null);
     }
     return installed;
   }

@@ -84,6 +84,11 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
+  /** Like {@link #tryRecordOwnField}, but only by the rules for a site that is known to be hot. */
+  default boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
+    return false;
+  }
+
   /**
    * Completes an access to an element that the inlined check did not recognize, if it cannot race.
    *

@@ -5,6 +5,8 @@ import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
@@ -44,13 +46,16 @@ public final class ElementHooks {
   /** Checks an array load, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void readArrayInline(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, t, false)) {
+    if (needsCheck(array, index, site, t, false)) {
       readElement(array, index, site, t);
     }
   }
 
   @DontInline
   private static void readElement(Object array, int index, int site, ThreadState t) {
+    if (HotSites.isHot(site) && tryRecordCoarsely(array, index, site, t, false)) {
+      return;
+    }
     if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, false)) {
       return;
     }
@@ -79,13 +84,16 @@ public final class ElementHooks {
   /** Checks an array store, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void writeArrayInline(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, t, true)) {
+    if (needsCheck(array, index, site, t, true)) {
       writeElement(array, index, site, t);
     }
   }
 
   @DontInline
   private static void writeElement(Object array, int index, int site, ThreadState t) {
+    if (HotSites.isHot(site) && tryRecordCoarsely(array, index, site, t, true)) {
+      return;
+    }
     if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, true)) {
       return;
     }
@@ -94,6 +102,18 @@ public final class ElementHooks {
       checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
     } else if (AccessChecks.skipsRepetitions()) {
       noteRepetition(t, shadow, index, true);
+    }
+  }
+
+  /** A shortcut to the rules for hot sites, which {@link #checkFound} would reach too. */
+  @ForceInline
+  private static boolean tryRecordCoarsely(
+      Object array, int index, int site, ThreadState t, boolean write) {
+    try {
+      return LoneThread.isFarOff(t) && WholeArrays.tryRecordCached(t, array, index, site, write);
+    } catch (Throwable error) {
+      Faults.caught("access to an array element", error);
+      return true;
     }
   }
 
@@ -107,11 +127,13 @@ public final class ElementHooks {
   }
 
   @ForceInline
-  private static boolean needsCheck(Object array, int index, ThreadState t, boolean write) {
+  private static boolean needsCheck(
+      Object array, int index, int site, ThreadState t, boolean write) {
     return ON
         && array != null
-        && !(AccessChecks.EPOCHS && LoneThread.skips(array))
-        && !(AccessChecks.skipsRepetitions() && CheckedRanges.contains(t, array, index, write));
+        && !(AccessChecks.EPOCHS && LoneThread.skips(t, array))
+        && !(AccessChecks.skipsRepetitions()
+            && CheckedRanges.contains(t, array, index, write, HotSites.isHot(site)));
   }
 
   @ForceInline
@@ -129,7 +151,11 @@ public final class ElementHooks {
       Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
     try {
       if (!StateShadows.trySkip(t, array) && !FAST_PATH.ignores(site, moment.writes())) {
-        TableShadow shadow = found != null ? found : t.arrays.shadowOf(array);
+        TableShadow shadow =
+            WholeArrays.recordOrFind(t, array, found, index, index + 1, site, moment.writes());
+        if (shadow == null) {
+          return;
+        }
         // The callers do not find a large shadow, because the thread holds it only softly.
         if (found == null
             && AccessChecks.skipsRepetitions()

@@ -9,6 +9,8 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 import static dev.redflag.runtime.hook.AccessChecks.thread;
 
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.Passes;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
@@ -55,9 +57,12 @@ public final class FieldHooks {
   /** Checks a read of a field whose shadow words the caller has loaded. */
   @ForceInline
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
-    if (EPOCHS
-        ? !t.skips(written, read) && !t.hasRead(written, read)
-        : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
+    if (EPOCHS) {
+      // Shared reads are tested out of line, because a larger test slows the program down more.
+      if (!t.skips(written, read) && !t.isPresent(read) && !t.isPresent(written)) {
+        sharedOrFirstRead(target, SiteBindings.slot(site), read, t, site);
+      }
+    } else if (ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
       firstRead(target, SiteBindings.slot(site), t, site);
     }
   }
@@ -159,6 +164,25 @@ public final class FieldHooks {
     }
   }
 
+  @DontInline
+  private static void sharedOrFirstRead(
+      Object target, long slot, long read, ThreadState t, int site) {
+    if (!t.hasReadShared(read) && !tryStore(t, target, slot, site, false)) {
+      firstRead(target, slot, t, site);
+    }
+  }
+
+  /** A shortcut to the rules for hot sites, which {@link #tryComplete} would reach too. */
+  @ForceInline
+  private static boolean tryStore(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    return HotSites.ON
+        && Passes.has(t, site)
+        && slot > 0
+        && !t.isAlone()
+        && FAST_PATH.tryStoreField(t, target, slot, site, write);
+  }
+
   /** Checks a read that is not redundant. The slot is a constant in the caller's compiled code. */
   @DontInline
   private static void firstRead(Object target, long slot, ThreadState t, int site) {
@@ -170,6 +194,14 @@ public final class FieldHooks {
   /** Checks a write that is not redundant. */
   @DontInline
   private static void firstWrite(Object target, long slot, ThreadState t, int site, Moment moment) {
+    if (!tryStore(t, target, slot, site, true)) {
+      unstoredWrite(target, slot, t, site, moment);
+    }
+  }
+
+  @DontInline
+  private static void unstoredWrite(
+      Object target, long slot, ThreadState t, int site, Moment moment) {
     if (slot <= 0 || !tryComplete(t, target, slot, site, true)) {
       checkWrite(target, t, site, moment);
     }

@@ -4,6 +4,8 @@ import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
@@ -89,13 +91,17 @@ public final class ProgressionHooks {
       Object array, int from, int to, int stride, ThreadState t, int site, boolean write) {
     try {
       boolean cached = AccessChecks.skipsRepetitions();
-      if ((cached && CheckedRanges.contains(t, array, from, to, write)) || t.inRuntime) {
+      if ((cached && CheckedRanges.contains(t, array, from, to, write, HotSites.isHot(site)))
+          || t.inRuntime) {
         return;
       }
       if (StateShadows.trySkip(t, array)) {
         return;
       }
-      TableShadow shadow = t.arrays.shadowOf(array);
+      TableShadow shadow = WholeArrays.recordOrFindStrided(t, array, site, write);
+      if (shadow == null) {
+        return;
+      }
       if (!shadow.isKept()) {
         ShadowRoom.leftOut();
         return;

@@ -7,6 +7,8 @@ import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
@@ -63,14 +65,18 @@ public final class RangeHooks {
       Object array, int from, int to, ThreadState t, int site, boolean write) {
     try {
       boolean cached = AccessChecks.skipsRepetitions();
-      if (cached && CheckedRanges.contains(t, array, from, to, write)) {
+      if (cached && CheckedRanges.contains(t, array, from, to, write, HotSites.isHot(site))) {
         return;
       }
       if (t.inRuntime || StateShadows.trySkip(t, array)) {
         return;
       }
       ShadowRoom.lookWhereGrown();
-      TableShadow shadow = t.arrays.shadowOf(array);
+      TableShadow shadow =
+          WholeArrays.recordOrFind(t, array, t.arrays.cached(array), from, to, site, write);
+      if (shadow == null) {
+        return;
+      }
       if (!shadow.isKept()) {
         ShadowRoom.leftOut();
         return;

@@ -7,6 +7,7 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 import static dev.redflag.runtime.hook.AccessChecks.thread;
 
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
@@ -167,6 +168,7 @@ public final class StaticHooks {
     if (AccessChecks.trySkipStatic(t, statics, location)) {
       return false;
     }
+    HotSites.use(site);
     long[] words = WORDS ? statics.words(location) : null;
     long slot = TableShadow.slot(location);
     boolean looksAgain =

@@ -71,6 +71,12 @@ public final class LoneThread {
         && (t.ignoresHistory() || (t.isAlone() && Memory.seemsUnhashed(object)));
   }
 
+  /** Like {@link #skips(Object)}, given the current thread's state. */
+  @ForceInline
+  public static boolean skips(ThreadState t, Object object) {
+    return t.isAlone() && (t.ignoresHistory() || Memory.seemsUnhashed(object));
+  }
+
   /** The gate of the slow paths. Returns true if an access is skipped, and counts it. */
   @ForceInline
   public static boolean trySkip(ThreadState t, boolean hasNoHistory) {
@@ -84,6 +90,12 @@ public final class LoneThread {
       return true;
     }
     return false;
+  }
+
+  /** Counts a slow path, and returns true if {@link #trySkip} would have nothing to do. */
+  @ForceInline
+  public static boolean isFarOff(ThreadState t) {
+    return !t.isAlone() && --t.activity.untilReview > 0;
   }
 
   /** Returns true if this run has a phase, and the given thread is not the one that skips. */

@@ -46,7 +46,7 @@ public final class Memory {
   private static final Class<?> VIRTUAL = jdkClassOrNull("java.lang.BaseVirtualThread");
 
   /** The position of the identity hash in the mark word, which differs between JDK versions. */
-  private static final int HASH_SHIFT = findHashShift();
+  public static final int HASH_SHIFT = findHashShift();
 
   /** Whether {@link #peekHash} distinguishes objects. Experimental JVM flags can prevent that. */
   public static final boolean HAS_RANDOM_HASHES = probeHashes();
@@ -179,7 +179,8 @@ public final class Memory {
   }
 
   /** Returns the identity hash in an object's header, or 0 if it has none. */
-  static int hashIn(long header) {
+  @ForceInline
+  public static int hashIn(long header) {
     return (int) (header >>> HASH_SHIFT) & Integer.MAX_VALUE;
   }
 

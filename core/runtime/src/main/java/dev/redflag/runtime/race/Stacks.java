@@ -56,7 +56,20 @@ public final class Stacks {
     }
   }
 
+  /** Learns of each site whose accesses must reach {@link #remember} from now on. */
+  public interface WatchListener {
+    void onWatch(int site);
+  }
+
+  /** Null if there is none. Set before the first hook runs. */
+  private static WatchListener listener;
+
   private Stacks() {}
+
+  /** Sets the one listener. */
+  public static void onWatch(WatchListener of) {
+    listener = of;
+  }
 
   /** Remembers the access that was just entered into a shadow, if the history wants it. */
   @ForceInline
@@ -163,6 +176,9 @@ public final class Stacks {
   /** From now on every access at the site that changes a shadow is remembered, for a while. */
   public static void watch(int site) {
     watch(site, WATCHED);
+    if (listener != null) {
+      listener.onWatch(site);
+    }
   }
 
   /** As {@link #watch(int)}, at all sites known so far of the field that this one accesses. */

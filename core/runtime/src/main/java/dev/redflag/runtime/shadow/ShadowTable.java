@@ -64,6 +64,9 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
     volatile int lock;
   }
 
+  /** Null if no object has a history before its entry. Set before the first hook runs. */
+  private static EarlierHistory earlier;
+
   /** How often the soft tables began anew. */
   private static volatile int age;
 
@@ -84,6 +87,11 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
     this.holds = holds;
   }
 
+  /** Makes each new shadow of an array or a JDK object start with the object's earlier history. */
+  public static void inheritFrom(EarlierHistory history) {
+    earlier = history;
+  }
+
   /** Returns the shadow that holds an instance field of a class that was not woven. */
   public static TableShadow ofUnwovenField(Object target, int location) {
     boolean isFirst = location < FIRST_LOCATIONS && !(target instanceof Class);
@@ -102,6 +110,9 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
         new TableShadow(
             referent, hash, length, this, referent instanceof Class ? Holds.STATICS : holds);
     grew(TableShadow.WEIGHT);
+    if (earlier != null && (this == ARRAYS || this == STATES)) {
+      earlier.moveTo(made, referent);
+    }
     return made;
   }
 

@@ -71,7 +71,8 @@ public record Site(
     return isCall() ? fieldOwner + "." + field : null;
   }
 
-  private boolean isCall() {
+  /** Returns true if the site is a call. */
+  public boolean isCall() {
     return descriptor != null && descriptor.startsWith("(");
   }
 

@@ -82,6 +82,7 @@ public final class Sites {
         SITES[page(siteCount)] = new Site[PAGE];
         REUSES[page(siteCount)] = new int[PAGE];
         SiteBindings.addPage(page(siteCount));
+        SiteHeat.addPage(page(siteCount));
       }
       number = siteCount++;
     } else {
@@ -154,6 +155,7 @@ public final class Sites {
     recycled++;
     REUSES[page(number)][index(number)]++;
     SiteBindings.reuse(number);
+    SiteHeat.set(number, 0);
     return number;
   }
 

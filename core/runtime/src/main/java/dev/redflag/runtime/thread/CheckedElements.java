@@ -43,7 +43,7 @@ public final class CheckedElements {
     if (t.checkedElements == null) {
       return false;
     }
-    long[] bits = find(t, Memory.peekHash(array), write);
+    long[] bits = find(t, Memory.peekHash(array) & Integer.MAX_VALUE, write);
     int word = HEADER + (index >>> 6);
     if (bits == null || word >= bits.length || (bits[word] & (1L << index)) == 0) {
       return false;

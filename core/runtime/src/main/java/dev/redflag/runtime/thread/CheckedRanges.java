@@ -25,10 +25,12 @@ public final class CheckedRanges {
    *   key:    | rest of the hash (22) | epoch (42)               |
    *   range:  | length (32)           | first element (32)       |
    *
-   * A release changes the epoch, which invalidates all entries at once.
+   * A release changes the epoch, which invalidates all entries at once. The key of a range that a
+   * coarse history covers also has the bit COARSE, and that range counts only at hot sites.
    */
   private static final int SLOT_BITS = 9;
   private static final int EPOCH_BITS = Epoch.SITE_SHIFT;
+  private static final long COARSE = Epoch.SHARED;
   private static final int ENTRY_BYTES = 2 * Long.BYTES;
 
   /** The table of all threads that have no range yet. It stays empty. */
@@ -72,12 +74,13 @@ public final class CheckedRanges {
 
   /** Returns whether an access to an element repeats one of the thread's current epoch. */
   @ForceInline
-  public static boolean contains(ThreadState t, Object array, int index, boolean write) {
+  public static boolean contains(
+      ThreadState t, Object array, int index, boolean write, boolean isHot) {
     int hash = Memory.peekHash(array);
     long[] table = t.checkedRanges;
     long entry = entry(hash, write);
     // The table is never null, but the test shows the JIT compiler that the loads are in the heap.
-    if (table == null || Memory.U.getLong(table, entry) != key(t, hash)) {
+    if (table == null || !matches(Memory.U.getLong(table, entry) ^ key(t, hash), isHot)) {
       return false;
     }
     long range = Memory.U.getLong(table, entry + Long.BYTES);
@@ -85,9 +88,42 @@ public final class CheckedRanges {
   }
 
   /** Returns whether accesses from {@code from} to before {@code to} are all repetitions. */
-  public static boolean contains(ThreadState t, Object array, int from, int to, boolean write) {
-    long range = range(t, Memory.peekHash(array), write);
+  @ForceInline
+  public static boolean contains(
+      ThreadState t, Object array, int from, int to, boolean write, boolean isHot) {
+    long range = range(t, Memory.peekHash(array), write, isHot);
     return from >= start(range) && to <= end(range);
+  }
+
+  @ForceInline
+  private static boolean matches(long keyDifference, boolean isHot) {
+    return keyDifference == 0 || (keyDifference == COARSE && isHot);
+  }
+
+  /** Replaces the range of an object by one that the thread has just recorded coarsely. */
+  @ForceInline
+  public static void addCoarse(ThreadState t, int hash, int from, int to, boolean write) {
+    if (t.checkedRanges != NONE || (--t.repetitionsUntilSearch < 0 && tryCreateTable(t))) {
+      long range = ((long) (to - from) << Integer.SIZE) | from;
+      store(t, entry(hash, write), key(t, hash) | COARSE, range);
+    }
+  }
+
+  @DontInline
+  private static boolean tryCreateTable(ThreadState t) {
+    t.repetitionsUntilSearch = MIN_DELAY;
+    if (ShadowRoom.isShort() || !Memory.HAS_RANDOM_HASHES) {
+      return false;
+    }
+    t.checkedRanges = new long[NONE.length];
+    return true;
+  }
+
+  /** A stack overflow must not separate the stores, and they need the same depth of stack. */
+  @ForceInline
+  private static void store(ThreadState t, long entry, long key, long range) {
+    Memory.U.putLong(t.checkedRanges, entry + Long.BYTES, range);
+    Memory.U.putLong(t.checkedRanges, entry, key);
   }
 
   /**
@@ -110,7 +146,7 @@ public final class CheckedRanges {
     if (index < 0 || index >= shadow.length() || shadow.hasRaced) {
       return;
     }
-    long known = range(t, shadow.hash(), write);
+    long known = range(t, shadow.hash(), write, false);
     int from = rules.unitStart(shadow, index);
     int to = rules.unitEnd(shadow, index);
     int steps = 0;
@@ -152,14 +188,8 @@ public final class CheckedRanges {
   /** Returns false if the thread can cache no accesses now. */
   private static boolean tryStore(
       ThreadState t, TableShadow shadow, int from, int to, boolean write) {
-    if (!t.epochUsed || !Memory.HAS_RANDOM_HASHES) {
+    if (!t.epochUsed || (t.checkedRanges == NONE && !tryCreateTable(t))) {
       return false; // In the first case, the next release may not change the key.
-    }
-    if (t.checkedRanges == NONE) {
-      if (ShadowRoom.isShort()) {
-        return false;
-      }
-      t.checkedRanges = new long[NONE.length];
     }
     if (!shadow.hasCheckedRanges) {
       shadow.hasCheckedRanges = true;
@@ -173,15 +203,12 @@ public final class CheckedRanges {
 
   /** Joins a range with the known one if they touch, and otherwise keeps the longer one. */
   private static void merge(ThreadState t, int hash, int from, int to, boolean write) {
-    long known = range(t, hash, write);
+    long known = range(t, hash, write, false);
     boolean touches = from <= end(known) && start(known) <= to;
     int start = touches ? Math.min(from, start(known)) : from;
     long length = (touches ? Math.max(to, end(known)) : to) - (long) start;
     if (length >= (known >>> Integer.SIZE)) {
-      long entry = entry(hash, write);
-      long key = key(t, hash); // A stack overflow must not separate the two stores.
-      Memory.U.putLong(t.checkedRanges, entry + Long.BYTES, (length << Integer.SIZE) | start);
-      Memory.U.putLong(t.checkedRanges, entry, key);
+      store(t, entry(hash, write), key(t, hash), (length << Integer.SIZE) | start);
     }
   }
 
@@ -203,9 +230,10 @@ public final class CheckedRanges {
     }
   }
 
-  private static long range(ThreadState t, int hash, boolean write) {
+  @ForceInline
+  private static long range(ThreadState t, int hash, boolean write, boolean isHot) {
     long entry = entry(hash, write);
-    return Memory.U.getLong(t.checkedRanges, entry) == key(t, hash)
+    return matches(Memory.U.getLong(t.checkedRanges, entry) ^ key(t, hash), isHot)
         ? Memory.U.getLong(t.checkedRanges, entry + Long.BYTES)
         : 0;
   }

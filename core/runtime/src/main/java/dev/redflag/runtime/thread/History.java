@@ -159,13 +159,17 @@ public final class History {
   /**
    * Makes the thread work for a test. In another test than before, each site counts as new again,
    * so that its first accesses in that test keep their stack traces. Called by the owner only.
+   *
+   * @return true if the test is another one
    */
-  public void workFor(Work next) {
+  public boolean workFor(Work next) {
     work = next;
     if (next != null && next.test() != lastTest) {
       lastTest = next.test();
       sampler.forgetSites();
+      return true;
     }
+    return false;
   }
 
   // ---- remembering, by the owner ----------------------------------------------------------------

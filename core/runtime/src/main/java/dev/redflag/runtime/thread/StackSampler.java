@@ -17,6 +17,7 @@ public final class StackSampler {
 
   private static final int REST = 16_384;
 
+  private static final int SETTLED = 32;
   private static final int INITIAL_SLOTS = 16;
   private static final int MAX_SLOTS = 1024;
   private static final long[] NO_SITES = {0};
@@ -59,6 +60,11 @@ public final class StackSampler {
       return true;
     }
     return false;
+  }
+
+  /** Returns true if a site that was just skipped will not be sampled for a while. */
+  public boolean isSettled(int site) {
+    return resting > 0 || (int) countdowns[site & (countdowns.length - 1)] >= SETTLED;
   }
 
   /** Handles a site whose countdown has ended, or that is new or was evicted. */

@@ -1,6 +1,7 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.clock.FrozenWord;
 import dev.redflag.runtime.clock.ReaderMark;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.memory.Memory;
@@ -115,12 +116,22 @@ public final class ThreadState {
   public boolean inRuntime;
 
   /** Class initialisations whose end this thread has acquired, a bit a class number. */
-  public long[] initialised = NONE_INITIALISED;
-
-  private static final long[] NONE_INITIALISED = new long[0];
+  public long[] initialised = EMPTY;
 
   /** Shadows of the arrays used last. */
   public final ArrayCache arrays = new ArrayCache();
+
+  /** The state of the rules for hot sites. */
+  public final HotState hot = new HotState();
+
+  /** Stands for a table that a thread does not have yet. */
+  public static final long[] EMPTY = {};
+
+  /** The thread's {@link HotState#grantedPasses}, or none while it holds reads back. */
+  public long[] passes = EMPTY;
+
+  /** The thread's last read of each frozen location, by its ticket. Writers read it too. */
+  public long[] frozenReads = EMPTY;
 
   /** The credit of {@link LateTracking}. Only RaceTrack spends it. */
   int trackingCredit = LateTracking.ALLOWANCE;
@@ -238,6 +249,7 @@ public final class ThreadState {
     this.id = id;
     this.number = number;
     begin(Epoch.of(number, ownClock));
+    hot.begin(epoch);
     this.clock = inherited;
     this.history = new History(name, ownClock, null);
     this.virtual = thread != null && Memory.isVirtual(thread);
@@ -344,11 +356,6 @@ public final class ThreadState {
     return unrecordedState;
   }
 
-  /** Returns true if a shadow is the {@link #unrecordedState}. */
-  public boolean isUnrecorded(TableShadow state) {
-    return state == unrecordedState;
-  }
-
   private void takePlace() {
     readMark = ReaderMark.of(epoch, place);
     readMarkMask = ReaderMark.mask(place);
@@ -372,7 +379,31 @@ public final class ThreadState {
   public boolean hasRead(long written, long read) {
     return ((read ^ epoch) & Epoch.MASK) == 0
         || ((written ^ epoch) & Epoch.MASK) == 0
-        || ((read ^ readMark) & readMarkMask) == 0;
+        || hasReadShared(read);
+  }
+
+  /** Returns true if a read word is shared, and shows a read of the thread's present epoch. */
+  @ForceInline
+  public boolean hasReadShared(long read) {
+    if (FrozenWord.isFrozen(read)) {
+      long[] plane = frozenReads;
+      int ticket = FrozenWord.ticket(read);
+      return ticket < plane.length && isPresent(plane[ticket]);
+    }
+    return ((read ^ readMark) & readMarkMask) == 0;
+  }
+
+  /** Makes the thread work for a test. In another test, it takes its first stack traces again. */
+  public void workFor(Work work) {
+    if (history.workFor(work)) {
+      revokePasses();
+    }
+  }
+
+  /** Takes all passes for hot sites from this thread. Any thread may call it. */
+  public void revokePasses() {
+    hot.grantedPasses = EMPTY;
+    passes = EMPTY;
   }
 
   /**
@@ -380,7 +411,7 @@ public final class ThreadState {
    * or its place is taken by a thread whose read is not known to have happened before.
    */
   public long marked(long readWord) {
-    if (number > ReaderMark.MAX_NUMBER) {
+    if (number > ReaderMark.MAX_NUMBER || FrozenWord.isFrozen(readWord)) {
       return readWord;
     }
     if (!isFree(readWord, place)) {
@@ -497,11 +528,21 @@ public final class ThreadState {
         lastAcquired = released;
       } else {
         clock = joined;
+        hot.onNews(endOfPhase());
       }
       if (sharesNumber) {
         stepAhead();
       }
     }
+  }
+
+  /** Notes that the thread is about to give work to another one. */
+  public void handOver() {
+    hot.onHandOver(endOfPhase());
+  }
+
+  private long endOfPhase() {
+    return epochUsed ? epoch : epoch - 1;
   }
 
   /** Keeps the own entry below the epoch, where another thread with this number drove it up. */

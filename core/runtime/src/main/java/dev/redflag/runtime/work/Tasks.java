@@ -96,7 +96,7 @@ public final class Tasks {
   }
 
   private static void adopt(ThreadState t, @Nullable Work work) {
-    t.history.workFor(work);
+    t.workFor(work);
     if (work != null) {
       TestThreads.onWork(t, work.test());
     }

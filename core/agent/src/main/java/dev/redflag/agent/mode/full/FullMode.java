@@ -15,6 +15,7 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.output.TraceOutput;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.detectors.DetectorCatalog;
+import dev.redflag.detectors.fasttrack.FastTrackDetector;
 import dev.redflag.detectors.multirace.MultiRaceDetector;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.happensbefore.RuleSet;
@@ -22,9 +23,11 @@ import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.runtime.clock.ClockCounts;
 import dev.redflag.runtime.config.Aims;
+import dev.redflag.runtime.config.HotLimits;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.hot.HotSites;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
@@ -32,9 +35,21 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Instruments all synchronization, and the accesses of all classes in scope. */
+/**
+ * Instruments all synchronization, and the accesses of all classes in scope.
+ *
+ * @param replayable whether a repeated schedule must get the same verdict, whatever ran before it
+ */
 @NullMarked
-public record FullMode(Options options) implements AgentMode {
+public record FullMode(Options options, boolean replayable) implements AgentMode {
+  /** Makes every site hot at once. Only Redflag's own tests set it. */
+  private static final String EAGER_PROPERTY = "redflag.test.eagerHotSites";
+
+  /** Creates the mode of an ordinary run. */
+  public FullMode(Options options) {
+    this(options, false);
+  }
+
   @Override
   public Installed install(Suppressions read, Instrumentation instrumentation)
       throws IOException, OptionException {
@@ -61,7 +76,8 @@ public record FullMode(Options options) implements AgentMode {
             aims,
             (owner, field) ->
                 !hidden.hidesField(owner, field) && suppressions.watches(owner, field),
-            options.fast() == null ? 0 : options.fast().retireAfter()));
+            options.fast() == null ? 0 : options.fast().retireAfter(),
+            usesHotSites(detector, checked, aims) ? hotLimits() : null));
     Detectors.install(detector);
     if (options.stats()) {
       ClockCounts.enable();
@@ -86,6 +102,23 @@ public record FullMode(Options options) implements AgentMode {
   @Override
   public boolean allowsBackgroundReports() {
     return !options.schedule().any(); // A launcher cannot recover the evidence of their findings.
+  }
+
+  /** Returns true for precise mode, unless something needs each access to take the exact rules. */
+  private boolean usesHotSites(
+      Detector detector, @Nullable CheckedAccesses checked, @Nullable Aims aims) {
+    return options.pruning().has(Optimization.HOT_SITES)
+        && detector instanceof FastTrackDetector
+        && !replayable
+        && options.fast() == null
+        && checked == null
+        && aims == null;
+  }
+
+  private HotLimits hotLimits() {
+    return Boolean.getBoolean(EAGER_PROPERTY)
+        ? HotLimits.eager(options.stats())
+        : HotLimits.standard(options.stats());
   }
 
   private @Nullable CheckedAccesses checkedAccesses() throws OptionException {
@@ -135,6 +168,7 @@ public record FullMode(Options options) implements AgentMode {
       Instrumentation instrumentation) {
     Sweeping sweeping = new Sweeping();
     context.contributions().addAtTestStart(sweeping::beforeTest);
+    context.contributions().addAtTestStart(HotSites::onTestStart);
     weaving.start(
         context,
         instrumentation,

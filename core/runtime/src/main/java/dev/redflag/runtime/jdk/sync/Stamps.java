@@ -44,6 +44,7 @@ public final class Stamps {
     HeldReads held = t.heldReads == null ? new HeldReads(t) : t.heldReads;
     held.open(lock, stamp);
     t.heldReads = held;
+    t.passes = ThreadState.EMPTY;
   }
 
   /**
@@ -183,6 +184,7 @@ public final class Stamps {
     t.heldReads = null;
     held.clear();
     t.heldReads = held.innermost() == null ? null : held;
+    t.passes = ThreadState.EMPTY;
   }
 
   private static boolean races(ThreadState t, HeldReads held, Read r, boolean validated) {

@@ -38,7 +38,10 @@ final class FastTrackPaper {
       throws IOException, InterruptedException, UsageException {
     for (String program : e.options.kernels()) {
       for (DetectorSpec d : counted) {
-        e.count(program, d.label() + COUNTED, d.with("stats=on", "prune=no-single-thread"));
+        e.count(
+            program,
+            d.label() + COUNTED,
+            d.with("stats=on", "prune=no-single-thread:no-hot-sites"));
       }
     }
     e.measure();

@@ -2,17 +2,16 @@ package dev.redflag.runtime.jdk.objects.calls;
 
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
+import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.jdk.objects.effects.ClassEffects;
 import dev.redflag.runtime.jdk.objects.effects.ClassTraits;
 import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
-import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.jdk.objects.maps.EntryMaps;
 import dev.redflag.runtime.jdk.objects.maps.MapValues;
 import dev.redflag.runtime.memory.Memory;
-import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
@@ -79,15 +78,14 @@ final class IteratorCalls {
   /** A move writes the position, except at the end, where the iterator throws and only reads it. */
   private static void checkMove(
       ThreadState t, Object iterator, String name, String method, int site) {
-    TableShadow shadow = StateShadows.of(t, iterator);
-    StateChecks.nameIfNeeded(t, shadow, name);
-    if (StateChecks.isRedundant(t, shadow, 0, true)) {
+    TableShadow cached = t.arrays.cached(iterator);
+    if (cached != null
+        ? StateChecks.isRedundant(t, cached, 0, true)
+        : YoungCells.isWrittenNow(t, iterator)) {
       return;
     }
     boolean write = !ClassEffects.traitsOf(iterator).isAtEnd(iterator, method);
-    if (StateChecks.recordAccess(t, shadow, 0, write, site)) {
-      Races.state(t, iterator, name, site, write);
-    }
+    StateChecks.checkStructure(t, iterator, name, write, site);
   }
 
   @DontInline

@@ -131,15 +131,20 @@ public final class StateCalls {
   /** The most frequent case: an unconditional access to the receiver's own state. */
   private static void checkOwner(ThreadState t, Object o, CallEffect call, int index, int site) {
     String name = call.effect().reported();
-    TableShadow state = StateShadows.of(t, StateOwners.of(o));
-    if (t.isUnrecorded(state)) {
+    Object owner = StateOwners.of(o);
+    if (StateShadows.trySkip(t, owner)) {
       return;
     }
-    StateChecks.check(t, state, 0, name, call.way() == CallEffect.Way.WRITE, site);
+    boolean writesStructure = call.way() == CallEffect.Way.WRITE;
+    TableShadow state = StateShadows.recordOrFind(t, owner, writesStructure, site);
+    if (state != null) {
+      StateChecks.check(t, state, 0, name, writesStructure, site);
+    }
     if (call.ofElement() && index >= 0 && index < Memory.U.getInt(o, call.size())) {
-      TableShadow elements = t.arrays.shadowOf(Memory.U.getReference(o, call.through()));
-      if (index < elements.length()) { // another thread may have replaced the array
-        boolean write = call.way() == CallEffect.Way.WRITE_ELEMENT;
+      Object array = Memory.U.getReference(o, call.through());
+      boolean write = call.way() == CallEffect.Way.WRITE_ELEMENT;
+      TableShadow elements = StateChecks.recordOrFind(t, array, index, index + 1, write, site);
+      if (elements != null && index < elements.length()) { // the array may have been replaced
         StateChecks.check(t, elements, index, name, write, site);
       }
     }

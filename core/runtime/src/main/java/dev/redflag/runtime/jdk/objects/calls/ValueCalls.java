@@ -126,7 +126,7 @@ public final class ValueCalls {
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    TableShadow state = StateShadows.of(t, map);
+    TableShadow state = StateShadows.of(t, map, false, site);
     StateChecks.check(t, state, 0, effect.reported(), false, site);
     if (!MapValues.isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
@@ -202,8 +202,7 @@ public final class ValueCalls {
       if (known != null && known.isOfValue(receiver.getClass(), number)) {
         ThreadState t = Threads.current();
         if (!t.inRuntime) {
-          StateChecks.check(
-              t, StateShadows.of(t, receiver), 0, known.effect().reported(), false, site);
+          StateChecks.checkStructure(t, receiver, known.effect().reported(), false, site);
         }
         return MapPlaces.structure(receiver);
       }
@@ -317,8 +316,9 @@ public final class ValueCalls {
       return;
     }
     try {
-      TableShadow state = StateShadows.of(t, map);
       boolean changed = MapPlaces.structure(map) >>> 1 != kept >>> 1;
+      TableShadow state =
+          changed ? StateShadows.of(t, map, true, site) : StateShadows.ofValues(t, map, true, site);
       if (changed) {
         StateChecks.check(t, state, 0, call.effect().reported(), true, site);
         MapValues.discardIfOutgrown(state, map);

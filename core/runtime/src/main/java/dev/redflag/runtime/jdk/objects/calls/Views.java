@@ -134,7 +134,7 @@ final class Views {
           boolean writesStructure = structure || (write && !ofValues);
           StateChecks.checkStructure(t, o, effect.reported(), writesStructure, site);
           if (effect.values() && structure) {
-            MapValues.discardIfOutgrown(StateShadows.of(t, o), o);
+            MapValues.discardIfOutgrown(StateShadows.of(t, o, true, site), o);
           } else if (ofValues && from < to && to == OPEN) {
             MapValues.checkAll(t, o, write, site);
           }

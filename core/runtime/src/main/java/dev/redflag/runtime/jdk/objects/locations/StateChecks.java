@@ -6,6 +6,7 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -64,7 +65,12 @@ public final class StateChecks {
   /** Checks an access to the structure of an object. A set shares the structure of its map. */
   public static void checkStructure(
       ThreadState t, Object owner, String name, boolean write, int site) {
-    check(t, StateShadows.of(t, StateOwners.of(owner)), 0, name, write, site);
+    Object holder = StateOwners.of(owner);
+    TableShadow state =
+        StateShadows.trySkip(t, holder) ? null : StateShadows.recordOrFind(t, holder, write, site);
+    if (state != null) {
+      check(t, state, 0, name, write, site);
+    }
   }
 
   /** Checks an access to one location of a shadow, and reports a race under the given name. */
@@ -93,11 +99,20 @@ public final class StateChecks {
     if (array == null || from >= to || StateShadows.trySkip(t, array)) {
       return;
     }
-    TableShadow shadow = t.arrays.shadowOf(array);
+    TableShadow shadow = recordOrFind(t, array, from, to, write, site);
+    if (shadow == null) {
+      return;
+    }
     if (name != null) {
       nameIfNeeded(t, shadow, name);
     }
     checkRange(t, shadow, name == null ? array : null, name, write, from, to, site);
+  }
+
+  /** Returns the shadow of an array, or null if a coarse history records the access to a range. */
+  public static @Nullable TableShadow recordOrFind(
+      ThreadState t, Object array, int from, int to, boolean write, int site) {
+    return WholeArrays.recordOrFind(t, array, t.arrays.cached(array), from, to, site, write);
   }
 
   /** Checks an access to bytes of a direct buffer, given the shadow of its memory. */
@@ -159,7 +174,7 @@ public final class StateChecks {
     if (isRedundant(t, shadow, location, write) || !recordSlow(t, shadow, location, write, site)) {
       return false;
     }
-    String doubt = t.jdk.doubtOfReads;
+    String doubt = t.jdk.doubtOfReads != null ? t.jdk.doubtOfReads : t.prior.doubt;
     t.prior.doubt = doubt == null ? CoarseStates.doubt(t, shadow.get(), site) : doubt;
     return true;
   }

@@ -1,0 +1,147 @@
+package dev.redflag.runtime.hot;
+
+import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.clock.FrozenWord;
+import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.shadow.IdentityEntry;
+import dev.redflag.runtime.thread.HotState;
+import dev.redflag.runtime.thread.ThreadState;
+import java.lang.ref.Reference;
+import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rule 3: a location that several threads keep reading gets a ticket in its read word. Each thread
+ * then records its reads at that index of its own plane. The location's read vector is its earlier
+ * readers together with these entries, so a writer's verdict is exact. The write ends the freeze.
+ */
+public final class FrozenReads {
+  /** The most locations that are frozen at a time; a power of two. */
+  static final int TICKETS = 1 << 14;
+
+  /** The tickets that one attempt to freeze examines. */
+  private static final int PROBES = 4;
+
+  /**
+   * A ticket is reused only after the object with its words has died, so no thread can still record
+   * a read of that object. Changed under {@link ReaderPlanes#LOCK}.
+   */
+  private static @Nullable Ticket[] tickets = {};
+
+  private static int cursor;
+
+  private static final class Ticket extends IdentityEntry {
+    /** The site that froze the location. */
+    final int site;
+
+    Ticket(Object base, int site) {
+      super(base, 0);
+      this.site = site;
+    }
+  }
+
+  private FrozenReads() {}
+
+  /**
+   * Records a read of a frozen location at a hot site. The thread's own entry proves that it is
+   * ordered after the last write, because the write word does not change during a freeze.
+   *
+   * @return false if the exact rules must record the read
+   */
+  @ForceInline
+  public static boolean tryRecord(ThreadState t, Object base, long w, long r, int site) {
+    long[] plane = t.frozenReads;
+    int ticket = FrozenWord.ticket(r);
+    if (ticket >= plane.length) {
+      return false;
+    }
+    long last = plane[ticket];
+    boolean isOwn = last != Epoch.NONE && Epoch.thread(last) == t.number;
+    boolean isOrdered = isOwn || (w != Epoch.LOCKED && t.knows(w));
+    if (!isOrdered || t.isPresent(last) || !Passes.trySkipTrace(t, site)) {
+      return false;
+    }
+    t.epochUsed = true;
+    plane[ticket] = Epoch.at(t.epoch, site);
+    Reference.reachabilityFence(base);
+    HotCounts.FROZEN_READS.add();
+    return true;
+  }
+
+  /**
+   * Follows a read of a read-shared location that the exact rules have recorded without a race. It
+   * may freeze the location, or enter the read in the thread's plane so that repetitions are
+   * inlined.
+   */
+  @ForceInline
+  public static void onSharedRead(ThreadState t, Object base, long readOffset, long r, int site) {
+    HotState state = t.hot;
+    if (FrozenWord.isFrozen(r)) {
+      enter(t, base, FrozenWord.ticket(r), site);
+    } else if (HotSites.ON && --state.readsUntilFreeze <= 0) {
+      // The period varies, because a fixed one could miss a location forever.
+      state.readsUntilFreeze = 1 + ((site + (int) t.epoch) & (2 * HotSites.LIMITS.period() - 2));
+      freeze(base, readOffset, site);
+    }
+  }
+
+  @DontInline
+  private static void enter(ThreadState t, Object base, int ticket, int site) {
+    if (ticket < t.frozenReads.length || ReaderPlanes.tryExtend(t, ticket)) {
+      long[] plane = t.frozenReads;
+      if (!t.isPresent(plane[ticket])) {
+        plane[ticket] = Epoch.at(t.epoch, site);
+      }
+    }
+    Reference.reachabilityFence(base);
+  }
+
+  @DontInline
+  private static void freeze(Object base, long readOffset, int site) {
+    int ticket = HotSites.mayFreeze(site) ? takeTicket(base, site) : -1;
+    long r = Memory.U.getLongVolatile(base, readOffset);
+    if (ticket >= 0
+        && Epoch.isShared(r)
+        && !FrozenWord.isFrozen(r)
+        && Memory.U.compareAndSetLong(base, readOffset, r, FrozenWord.of(ticket))) {
+      HotCounts.FROZEN.add();
+    }
+  }
+
+  /** Returns a ticket with no reads, or -1 if none is free. */
+  private static int takeTicket(Object base, int site) {
+    ReaderPlanes.LOCK.lock();
+    try {
+      if (tickets.length == 0) {
+        tickets = new Ticket[TICKETS];
+      }
+      for (int i = 0; i < PROBES; i++) {
+        int ticket = cursor++ & (TICKETS - 1);
+        Ticket holder = tickets[ticket];
+        if (holder == null || holder.refersTo(null)) {
+          ReaderPlanes.clear(ticket);
+          tickets[ticket] = new Ticket(base, site);
+          return ticket;
+        }
+      }
+      return -1;
+    } finally {
+      ReaderPlanes.LOCK.held = 0;
+    }
+  }
+
+  /** Returns the reads that the planes hold of a frozen location. Some may be empty. */
+  public static long[] readsOf(long r) {
+    return ReaderPlanes.entries(FrozenWord.ticket(r));
+  }
+
+  /** Notes that a frozen location is written. */
+  public static void onWrite(long r) {
+    Ticket holder = tickets[FrozenWord.ticket(r)]; // The read word has published it.
+    if (holder != null) {
+      HotSites.stopFreezing(holder.site);
+    }
+    HotCounts.THAWED.add();
+  }
+}
