@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -62,6 +63,13 @@ final class RandomProgram {
   /** Compiles programs after an edit of each one's source; returns the class path. */
   static Path compile(Path directory, int first, int count, UnaryOperator<String> edit)
       throws IOException {
+    return compile(directory, first, count, (name, seed) -> edit.apply(source(name, seed)));
+  }
+
+  /** Compiles the programs that a generator makes of a class name and a seed. */
+  static Path compile(
+      Path directory, int first, int count, BiFunction<String, Integer, String> generator)
+      throws IOException {
     Path sources = Files.createDirectories(directory.resolve("sources"));
     List<Path> files = new ArrayList<>();
     files.add(Files.writeString(sources.resolve("Turns.java"), TURNS));
@@ -69,7 +77,7 @@ final class RandomProgram {
     main.append("  public static void main(String[] args) throws Exception {\n");
     for (int i = first; i < first + count; i++) {
       Path file = sources.resolve("P" + i + ".java");
-      files.add(Files.writeString(file, edit.apply(source("P" + i, i))));
+      files.add(Files.writeString(file, generator.apply("P" + i, i)));
       main.append("    P" + i + ".run();\n");
     }
     main.append("    System.out.println(\"done\");\n  }\n}\n");
