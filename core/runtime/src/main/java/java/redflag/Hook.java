@@ -23,6 +23,7 @@ import dev.redflag.runtime.hook.SyncHooks;
 import dev.redflag.runtime.hook.UnmodelledHooks;
 import dev.redflag.runtime.jdk.arrays.BulkCalls;
 import dev.redflag.runtime.jdk.arrays.LockedArrays;
+import dev.redflag.runtime.jdk.arrays.WrappedArrays;
 import dev.redflag.runtime.jdk.objects.buffers.BufferCalls;
 import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
 import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
@@ -34,6 +35,7 @@ import dev.redflag.runtime.jdk.objects.calls.StateCalls;
 import dev.redflag.runtime.jdk.objects.calls.StreamCalls;
 import dev.redflag.runtime.jdk.objects.calls.SynchronizedCalls;
 import dev.redflag.runtime.jdk.objects.calls.ThrowingCalls;
+import dev.redflag.runtime.jdk.objects.calls.TraversalEnds;
 import dev.redflag.runtime.jdk.objects.calls.ValueCalls;
 import dev.redflag.runtime.jdk.sync.Stamps;
 import dev.redflag.runtime.lone.IdleWorkers;
@@ -442,6 +444,24 @@ public final class Hook {
 
   // ---- arrays that JDK methods access under a lock ----------------------------------------------
 
+  /** After the constructor of a stream or a reader that keeps an array. */
+  @Hidden
+  public static void wrapperMade(Object stream, int site) {
+    WrappedArrays.afterConstructor(stream, site);
+  }
+
+  /** In a stream or a reader that reads its array up to an index, or to the end for -1. */
+  @Hidden
+  public static void wrappedRead(Object stream, int end) {
+    WrappedArrays.onRead(stream, end);
+  }
+
+  /** Before a socket sends a datagram packet, and after it has received one. */
+  @Hidden
+  public static void packetUsed(Object socket, Object packet, boolean received, int site) {
+    WrappedArrays.onPacket(socket, packet, received, site);
+  }
+
   /** In a method of the JDK, once it has its lock: it reads elements of an array. */
   @Hidden
   public static void lockedRead(Object array, int from, int count, Object monitor) {
@@ -635,6 +655,18 @@ public final class Hook {
   @Hidden
   public static void streamed(Object stream, boolean some, int site) {
     StreamCalls.beforeTraversal(stream, some, site);
+  }
+
+  /** In a default method of the JDK that iterates, before it passes an element to its callback. */
+  @Hidden
+  public static void afterNext(Object iterator, Object traversed) {
+    TraversalEnds.afterNext(iterator, traversed);
+  }
+
+  /** In the JDK, after a spliterator has delivered its elements or a stream has been evaluated. */
+  @Hidden
+  public static void afterSource(Object spliteratorOrStream) {
+    TraversalEnds.afterSource(spliteratorOrStream);
   }
 
   // ---- calls on maps, with a key ----------------------------------------------------------------

@@ -159,7 +159,8 @@ final class AccessPath {
     if (callee != null) {
       return search(call).ofReceiver(callee.getMethodName());
     }
-    if (race.kind() != LocationKind.ARRAY && race.kind() != LocationKind.OBJECT) {
+    if ((race.kind() != LocationKind.ARRAY && race.kind() != LocationKind.OBJECT)
+        || RacingOperands.isByWrapper(access)) {
       return null;
     }
     String operation = access.operation();

@@ -4,6 +4,7 @@ import dev.redflag.agent.context.ProgramCode.Operand;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import dev.redflag.runtime.race.RaceRecord.LocationKind;
+import dev.redflag.runtime.site.AccessShape;
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
@@ -16,7 +17,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 record RacingOperands(ProgramCode program, RaceRecord race, AccessRecord access) {
   List<Operand> find() {
     String operation = access.operation();
-    if (race.kind() == LocationKind.ARRAY) {
+    if (isByWrapper(access)) {
+      return List.of();
+    } else if (race.kind() == LocationKind.ARRAY) {
       return program.arraysOf(access, race.variable());
     } else if (race.kind() == LocationKind.OBJECT && operation != null) {
       return ofCalls(operation.substring(operation.lastIndexOf('.') + 1));
@@ -29,6 +32,11 @@ record RacingOperands(ProgramCode program, RaceRecord race, AccessRecord access)
                     && race.variable().endsWith('.' + field.name))
         .map(use -> new Operand(use.code(), use.user(), access.write() ? 1 : 0))
         .toList();
+  }
+
+  /** Returns true if a stream reads the array, which then is no operand on the line. */
+  static boolean isByWrapper(AccessRecord access) {
+    return access.site() != null && AccessShape.has(access.site().shape(), AccessShape.BY_WRAPPER);
   }
 
   /** If no operand has a fitting type, the receiver is a view or an iterator of the object. */

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Weaves the rules into the method bodies of JDK classes, so that a loaded class can be
@@ -73,6 +75,7 @@ public final class JdkWeaver {
     return rulesOf(internalName) != null
         || quiet.isQuiet(internalName)
         || SegmentWeaver.concerns(internalName)
+        || TraversalPoints.concerns(internalName)
         || internalName.equals(WaitPoints.PARKING);
   }
 
@@ -126,6 +129,8 @@ public final class JdkWeaver {
   public RelocatableClass weaveRelocatable(String internalName, byte[] bytes, boolean entryField) {
     if (SegmentWeaver.concerns(internalName)) {
       return RelocatableClass.withoutPlaceholders(SegmentWeaver.weave(bytes));
+    } else if (TraversalPoints.concerns(internalName)) {
+      return RelocatableClass.withoutPlaceholders(withPoints(internalName, bytes));
     }
     if (rulesOf(internalName) == null && !quiet.isQuiet(internalName)) {
       boolean waits = internalName.equals(WaitPoints.PARKING) || waits(bytes);
@@ -136,7 +141,27 @@ public final class JdkWeaver {
     CallTables tables =
         RelocatingTables.of(new CallTables(states, ArrayMethods.NONE), placeholders);
     byte[] woven = weave(internalName, bytes, tables.states(), entryField);
+    if (WrappedArrayPoints.concerns(internalName)) {
+      woven = withPoints(internalName, woven == null ? bytes : woven);
+    }
     return woven == null ? RelocatableClass.UNCHANGED : placeholders.collect(woven);
+  }
+
+  /** Adds the hooks of {@link TraversalPoints} or {@link WrappedArrayPoints} to a class. */
+  private static byte[] withPoints(String internalName, byte[] bytes) {
+    ClassReader reader = new ClassReader(bytes);
+    ClassNode code = new ClassNode();
+    reader.accept(code, 0);
+    for (MethodNode method : code.methods) {
+      if (TraversalPoints.concerns(internalName)) {
+        TraversalPoints.weave(method);
+      } else {
+        WrappedArrayPoints.weave(method);
+      }
+    }
+    WovenClassWriter writer = new WovenClassWriter(reader);
+    code.accept(writer);
+    return writer.toByteArray();
   }
 
   private byte[] weave(

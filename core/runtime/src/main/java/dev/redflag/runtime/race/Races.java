@@ -8,6 +8,7 @@ import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.FieldRecord;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteBindings;
+import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
@@ -334,7 +335,9 @@ public final class Races {
     }
     boolean outer = t.enterRuntime();
     try {
-      record(t, LocationKind.OBJECT, owner, -1, site, write, object, null);
+      Site call = Sites.site(site);
+      boolean writes = write || t.jdk.readsForWrite || (call != null && "put".equals(call.field()));
+      record(t, LocationKind.OBJECT, owner, -1, site, writes, object, null);
     } catch (Throwable error) {
       Faults.caught("report of an object", error);
     } finally {
@@ -395,8 +398,15 @@ public final class Races {
       tally.count++;
       boolean isInNewTest = tally.tests.add(t);
       boolean isOnNewObject = tally.objects.add(site, holder);
-      hasNewCause = isInNewTest || isOnNewObject;
       before = tally.record;
+      // A call such as Set.add first reads its object, and is known to write only at its end.
+      boolean isWriteNow =
+          write
+              && kind == LocationKind.OBJECT
+              && tally.count == 2
+              && before != null
+              && !before.current().write();
+      hasNewCause = isInNewTest || isOnNewObject || isWriteNow;
       onlyTestIsNew =
           isInNewTest
               && !isOnNewObject

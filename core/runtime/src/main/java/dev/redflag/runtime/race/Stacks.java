@@ -2,6 +2,7 @@ package dev.redflag.runtime.race;
 
 import dev.redflag.runtime.config.Aims;
 import dev.redflag.runtime.config.RuntimeConfig;
+import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteIndex;
 import dev.redflag.runtime.site.Sites;
@@ -216,6 +217,9 @@ public final class Stacks {
    * method, so only its callers are those of the access.
    */
   static StackTraceElement[] at(Site site, StackTraceElement[] ofHook) {
+    if (AccessShape.has(site.shape(), AccessShape.BY_WRAPPER)) {
+      return fromProgram(ofHook);
+    }
     StackTraceElement[] chain = site.complete(ofHook);
     StackTraceElement frame = site.frame();
     int i = indexOf(chain, frame);
@@ -277,5 +281,16 @@ public final class Stacks {
   /** How many were wanted, but a thread had no time left for them. */
   public static long skipped() {
     return skipped;
+  }
+
+  /** Returns a stack trace from the program's call into the JDK on, or null if it has none. */
+  private static StackTraceElement[] fromProgram(StackTraceElement[] chain) {
+    for (int i = 0; i < chain.length; i++) {
+      String module = chain[i].getModuleName();
+      if (module == null || !(module.startsWith("java.") || module.startsWith("jdk."))) {
+        return Arrays.copyOfRange(chain, i, chain.length);
+      }
+    }
+    return null;
   }
 }

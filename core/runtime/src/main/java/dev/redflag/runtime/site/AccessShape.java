@@ -106,6 +106,9 @@ public final class AccessShape {
   /** By a call, of a method of the JDK: no instruction of the program is the access. */
   public static final long BY_CALL = 1L << 59;
 
+  /** The site constructs a JDK object, which makes the access later and at any other place. */
+  public static final long BY_WRAPPER = 1L << 60;
+
   private static final long FACTS = -1L << 32;
 
   private AccessShape() {}

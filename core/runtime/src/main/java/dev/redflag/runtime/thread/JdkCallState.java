@@ -21,6 +21,9 @@ public final class JdkCallState {
   /** While this is set, reads of a state are not recorded, and their races have this doubt. */
   public @Nullable String doubtOfReads;
 
+  /** While this is set, a read of a state belongs to a call that writes it, and is reported so. */
+  public boolean readsForWrite;
+
   /** The site of the call on a synchronized wrapper that the thread is making, or 0. */
   public int wrapperSite;
 

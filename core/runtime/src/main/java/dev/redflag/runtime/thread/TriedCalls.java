@@ -24,10 +24,13 @@ public final class TriedCalls {
     /** The object on which the call is made, or the spliterator of a stream. */
     public @Nullable Object receiver;
 
-    /** The elements before a call that moves them, or the key of a call on a map. */
+    /** The elements before a call that moves them, the key of a call on a map, or the stream. */
     public @Nullable Object operand;
 
-    /** The size before a call that may change it and then throw, or else -1. */
+    /**
+     * The size before a call that may change it and then throw, or the number of sources that a
+     * stream has finished, or else -1.
+     */
     public int size;
 
     public int method;
@@ -90,6 +93,11 @@ public final class TriedCalls {
   /** Returns the call with a token, or null if it has ended. */
   public @Nullable Call get(int token) {
     return (token >= 0 && token < depth) ? calls[token] : null;
+  }
+
+  /** Returns the innermost call, or null if there is none. */
+  public @Nullable Call innermost() {
+    return get(depth - 1);
   }
 
   /** Returns the token of the innermost call that a method has made, or -1. */

@@ -30,6 +30,7 @@ public final class CallDispatcher {
     if (body.isChecked()) {
       states.weave(insn);
       ArrayCallWeaver.weave(body, insn, tables.arrays());
+      ArrayWrapperWeaver.weave(body, insn);
       IndirectCallWeaver.weave(body, insn);
       AtomicValueWeaver.weave(body, insn);
     }

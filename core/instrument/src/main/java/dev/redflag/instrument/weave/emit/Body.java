@@ -118,6 +118,11 @@ public final class Body {
     return register(null, null, null, false, AccessShape.BY_CALL);
   }
 
+  /** Registers the reads of its array by a stream that the current call constructs. */
+  public int wrapperSite(String stream) {
+    return register(stream, "read", "()I", false, AccessShape.BY_WRAPPER);
+  }
+
   /** Registers an array access at the current position, and returns its site. */
   public int elementSite(@Nullable String arrayType) {
     return register(arrayType, null, null, false, shape());

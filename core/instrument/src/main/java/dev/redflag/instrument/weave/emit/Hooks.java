@@ -93,6 +93,8 @@ public enum Hooks {
   EXCHANGED_DOUBLE("exchanged", "(DD)Z"),
   ADAPTED("adapted", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)V"),
   STREAMED("streamed", "(Ljava/lang/Object;ZI)V"),
+  AFTER_NEXT("afterNext", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
+  AFTER_SOURCE("afterSource", "(Ljava/lang/Object;)V"),
   CALLING_BY_METHOD(
       "callingByMethod",
       "(Ljava/lang/Object;Ljava/lang/Object;[Ljava/lang/Object;I)Ljava/lang/Object;"),
@@ -119,6 +121,9 @@ public enum Hooks {
   HANDLE_MADE("handleMade", "(Ljava/lang/Object;)V"),
   MUTE("mute", "()I"),
   UNMUTE("unmute", "(I)V"),
+  WRAPPER_MADE("wrapperMade", "(Ljava/lang/Object;I)V"),
+  WRAPPED_READ("wrappedRead", "(Ljava/lang/Object;I)V"),
+  PACKET_USED("packetUsed", "(Ljava/lang/Object;Ljava/lang/Object;ZI)V"),
   LOCKED_READ("lockedRead", "(Ljava/lang/Object;IILjava/lang/Object;)V"),
   LOCKED_BEGUN("lockedBegun", "(Ljava/lang/Object;ILjava/lang/Object;)V"),
   LOCKED_ENDED("lockedEnded", "(ILjava/lang/Object;Ljava/lang/Object;)V"),

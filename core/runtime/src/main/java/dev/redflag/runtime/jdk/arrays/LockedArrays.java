@@ -248,6 +248,33 @@ public final class LockedArrays {
     }
   }
 
+  /**
+   * Checks an access to a range that the JDK makes under a monitor, which orders only that access.
+   */
+  static void accessUnder(
+      ThreadState t, Object monitor, Object array, int from, int to, int site, boolean write) {
+    if (from >= to) {
+      return;
+    }
+    SyncObject lock = LoneMonitors.entryOf(t, monitor);
+    VectorClock known = t.clock;
+    boolean learned = false;
+    try {
+      if (t.locks.taken(lock, site, false) && ORDERS) {
+        DETECTOR.acquire(t, lock, EdgeKind.EXCLUSIVE_LOCK);
+      }
+      learned = FORGETS && t.clock != known;
+      RangeHooks.run(array, from, to, t, site, write);
+    } finally {
+      if (learned) {
+        t.restoreClock(known);
+      }
+      if (t.locks.released(lock, false) && ORDERS) {
+        DETECTOR.release(t, lock, EdgeKind.EXCLUSIVE_LOCK);
+      }
+    }
+  }
+
   private static int sizeOf(ThreadState t, Object vector) {
     boolean outer = t.enterRuntime();
     try {

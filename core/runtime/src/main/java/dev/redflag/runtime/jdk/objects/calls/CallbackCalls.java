@@ -15,17 +15,20 @@ import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StreamParts;
 import dev.redflag.runtime.jdk.objects.locations.StreamSources;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.CallbackOrder;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.TriedCalls.Call;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the end of a call that has run a callback, such as {@code computeIfAbsent}, {@code
- * forEach} or the terminal operation of a stream. The call uses its collection until it returns.
+ * forEach} or the terminal operation of a stream. The call uses its collection until it returns,
+ * unless {@link TraversalEnds} ends it earlier.
  */
 @NullMarked
 final class CallbackCalls {
@@ -41,8 +44,11 @@ final class CallbackCalls {
    * again, and a change of one is only suspected, and only if nothing was handed over.
    */
 
-  /** In place of a method number: the call traverses a stream, and its operand says how far. */
+  /** In place of a method number: the call traverses all elements of a stream. */
   static final int STREAM = -1;
+
+  /** In place of a method number: the call traverses a stream, and may skip elements. */
+  static final int PARTIAL_STREAM = -2;
 
   private static final boolean REWINDS =
       StateChecks.ON && Detectors.installed().has(Capability.UNDOABLE_ACQUIRES);
@@ -50,6 +56,7 @@ final class CallbackCalls {
   private static final Class<?> CONCURRENT_CHANGE =
       Memory.jdkClass("java.util.ConcurrentModificationException");
   private static final Class<?> ENUM_SET = Memory.jdkClass("java.util.EnumSet");
+  private static final Class<?> ARRAY_DEQUE = Memory.jdkClass("java.util.ArrayDeque");
   private static final Class<?> LINKED_LIST = Memory.jdkClass("java.util.LinkedList");
   private static final Class<?> WEAK_MAP = Memory.jdkClass("java.util.WeakHashMap");
 
@@ -65,22 +72,62 @@ final class CallbackCalls {
    * @param thrown what it has thrown; null if it has returned
    */
   static void checkEnd(ThreadState t, Call call, @Nullable Object thrown) {
+    if (!mayHaveSynchronized(t, call) || call.receiver == null) {
+      return;
+    } else if (isStream(call)) {
+      List<Object> parts = partsOf(call);
+      // An exception ends the stream in the part that it has reached.
+      int end = thrown == null ? parts.size() : Math.min(call.size + 1, parts.size());
+      checkParts(t, call, parts, end, thrown);
+    } else {
+      check(t, call, call.receiver, thrown);
+    }
+  }
+
+  static boolean isStream(Call call) {
+    return call.method == STREAM || call.method == PARTIAL_STREAM;
+  }
+
+  /** Returns the spliterators of the sources that a stream certainly reaches. */
+  static List<Object> partsOf(Call call) {
+    return call.receiver == null
+        ? List.of()
+        : StreamParts.of(call.receiver, call.method == PARTIAL_STREAM);
+  }
+
+  /** Checks the end of each part of a stream below an index, unless that was done before. */
+  static void checkParts(
+      ThreadState t, Call call, List<Object> parts, int end, @Nullable Object thrown) {
+    while (call.size < end) {
+      Object part = parts.get(call.size++);
+      if (mayHaveSynchronized(t, call)) {
+        check(t, call, part, thrown);
+      }
+    }
+  }
+
+  private static boolean mayHaveSynchronized(ThreadState t, Call call) {
+    return call.clock != null && !(REWINDS && t.epoch == call.epoch && t.isClock(call.clock));
+  }
+
+  /** Checks the last use of a call's receiver, or of a part of its stream. */
+  private static void check(ThreadState t, Call call, Object used, @Nullable Object thrown) {
     VectorClock start = call.clock;
     CallbackOrder order = t.jdk.callbacks;
-    if (start == null || order == null || (REWINDS && t.epoch == call.epoch && t.isClock(start))) {
+    if (start == null || order == null) {
       return;
     }
     boolean handedOver = order.handOvers() != call.handOvers;
     boolean signalled = handedOver || order.signals() != call.signals;
     boolean noticedChange = CONCURRENT_CHANGE.isInstance(thrown);
-    if (signalled && !noticedChange && (thrown != null || mayEndAtCallback(call))) {
+    if (signalled && !noticedChange && (thrown != null || mayEndAtCallback(call, used))) {
       return;
     }
     // If the call noticed the change, only a hand-over or polling counts as waiting for it.
     boolean mayHaveWaited = handedOver || order.polls() != call.polls;
     VectorClock awaited = (noticedChange && !mayHaveWaited) ? start : order.awaitedSince(start);
     if (awaited == null || !REWINDS) {
-      read(t, call, signalled);
+      read(t, call, used, signalled);
       return;
     }
     t.useEpoch();
@@ -89,7 +136,7 @@ final class CallbackCalls {
       t.restoreClock(awaited);
     }
     try {
-      read(t, call, signalled);
+      read(t, call, used, signalled);
     } finally {
       t.restoreClock(known);
     }
@@ -99,22 +146,16 @@ final class CallbackCalls {
    * Returns true if the call may not look at the structure after its last callback, or if the model
    * takes a change of an element for one of the structure.
    */
-  private static boolean mayEndAtCallback(Call call) {
-    Object collection = call.method == STREAM ? sourceOf(call) : call.receiver;
-    return (call.method == STREAM && Boolean.TRUE.equals(call.operand))
+  private static boolean mayEndAtCallback(Call call, Object used) {
+    Object collection = isStream(call) ? StreamSources.source(used) : used;
+    return call.method == PARTIAL_STREAM
+        || (call.method == STREAM && ARRAY_DEQUE.isInstance(collection))
         || LINKED_LIST.isInstance(collection)
         || WEAK_MAP.isInstance(collection);
   }
 
-  private static @Nullable Object sourceOf(Call call) {
-    return call.receiver == null ? null : StreamSources.source(call.receiver);
-  }
-
-  private static void read(ThreadState t, Call call, boolean signalled) {
-    Object receiver = call.receiver;
-    if (receiver == null) {
-      return;
-    } else if (call.method == STREAM) {
+  private static void read(ThreadState t, Call call, Object receiver, boolean signalled) {
+    if (isStream(call)) {
       readStream(t, call, receiver, signalled);
       return;
     }
@@ -125,8 +166,13 @@ final class CallbackCalls {
     } else if (effect.kind() != null
         && !ENUM_SET.isInstance(receiver) // It goes through a copy.
         && !ProgramOverrides.viewRunsProgram(receiver, effect, number)) {
-      Views.readStructure(t, receiver, effect, call.site);
-      readContent(t, call, receiver, effect, signalled);
+      t.jdk.readsForWrite = effect.isOfFunction(); // Its function has run, to compute a change.
+      try {
+        Views.readStructure(t, receiver, effect, call.site);
+        readContent(t, call, receiver, effect, signalled);
+      } finally {
+        t.jdk.readsForWrite = false;
+      }
     }
   }
 
@@ -144,12 +190,12 @@ final class CallbackCalls {
   }
 
   private static void readStream(ThreadState t, Call call, Object spliterator, boolean signalled) {
-    Object source = sourceOf(call);
+    Object source = StreamSources.source(spliterator);
     if (source == null || source.getClass().isArray() || ENUM_SET.isInstance(source)) {
       return;
     }
     StreamCalls.read(t, spliterator, source, 0, 0, call.site);
-    boolean readsAll = Boolean.FALSE.equals(call.operand) && StreamSources.showsValues(spliterator);
+    boolean readsAll = call.method == STREAM && StreamSources.showsValues(spliterator);
     if (readsAll && !signalled && source.getClass().getClassLoader() == null) {
       suspectElements(t, source, ClassEffects.readOf(source), call.site);
     }

@@ -33,6 +33,9 @@ final class IteratorCalls {
     } else {
       StateChecks.checkStructure(t, iterator, effect.reported(), false, site);
     }
+    if (method.equals("hasNext") && ClassEffects.traitsOf(iterator).knowsItsEnd()) {
+      return;
+    }
     if (effect.field() >= 0) {
       // A method that writes only if it returns, such as remove, just reads the structure for now.
       beforeTraversal(t, iterator, effect, effect.isOnReturn() ? "" : method, site);

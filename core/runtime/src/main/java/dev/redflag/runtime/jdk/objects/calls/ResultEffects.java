@@ -18,6 +18,7 @@ import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.Map;
+import java.util.Set;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -124,7 +125,8 @@ public final class ResultEffects {
       case REMOVED -> {
         if (result != 0) {
           Views.writeStructure(t, o, effect, site);
-        } else {
+        } else if (!(o instanceof Set) || !StateTable.method(number).name().equals("removeIf")) {
+          // A set has only its structure, which CallbackCalls has read at the call's last use.
           Views.readElements(t, o, effect, 0, o instanceof Map ? 0 : OPEN, site);
         }
       }

@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.objects.calls;
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StreamParts;
 import dev.redflag.runtime.jdk.objects.locations.StreamSources;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
@@ -30,19 +31,29 @@ public final class StreamCalls {
     }
     try {
       Object spliterator = StreamSources.spliterator(stream);
-      Object source = spliterator == null ? null : StreamSources.source(spliterator);
-      if (source == null) {
+      if (spliterator == null) {
         return;
       }
-      boolean structureOnly =
-          mayStopEarly
-              || StreamSources.leavesOut(stream)
-              || !StreamSources.showsValues(spliterator);
+      boolean skips = mayStopEarly || StreamSources.leavesOut(stream);
+      if (!StreamParts.isConcatenation(spliterator)) {
+        readPart(t, spliterator, skips, site);
+        return;
+      }
+      for (Object part : StreamParts.of(spliterator, skips)) {
+        readPart(t, part, skips, site);
+      }
+    } catch (Throwable error) {
+      Faults.caught("stream", error);
+    }
+  }
+
+  private static void readPart(ThreadState t, Object spliterator, boolean skips, int site) {
+    Object source = StreamSources.source(spliterator);
+    if (source != null) {
+      boolean structureOnly = skips || !StreamSources.showsValues(spliterator);
       int from = structureOnly ? 0 : StreamSources.from(spliterator);
       int to = structureOnly ? 0 : StreamSources.to(spliterator, OPEN);
       read(t, spliterator, source, from, to, site);
-    } catch (Throwable error) {
-      Faults.caught("stream", error);
     }
   }
 

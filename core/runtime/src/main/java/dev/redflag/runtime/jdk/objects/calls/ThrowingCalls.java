@@ -7,6 +7,7 @@ import dev.redflag.runtime.jdk.objects.effects.ProgramOverrides;
 import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
+import dev.redflag.runtime.jdk.objects.locations.StreamParts;
 import dev.redflag.runtime.jdk.objects.locations.StreamSources;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
@@ -89,12 +90,17 @@ public final class ThrowingCalls {
     }
     ThreadState t = Threads.current();
     try {
-      if (t.inRuntime || StreamSources.drainsSourceFirst(stream)) {
+      // A parallel stream ends only as a whole, which is too late for these.
+      if (t.inRuntime
+          || (StreamSources.isParallel(stream)
+              && (StreamSources.drainsSourceFirst(stream)
+                  || StreamParts.isConcatenation(spliterator)))) {
         return NOT_TRACKED;
       }
       boolean skips = mayStopEarly || StreamSources.leavesOut(stream);
+      int method = skips ? CallbackCalls.PARTIAL_STREAM : CallbackCalls.STREAM;
       TriedCalls tried = t.jdk.triedCalls();
-      int token = tried.begin(spliterator, skips, -1, CallbackCalls.STREAM, site, body);
+      int token = tried.begin(spliterator, stream, 0, method, site, body);
       tried.expectCallback(token, t);
       return token;
     } catch (Throwable error) {
@@ -134,7 +140,7 @@ public final class ThrowingCalls {
     }
     try {
       CallbackCalls.checkEnd(t, call, thrown);
-      if (thrown != null && call.method != CallbackCalls.STREAM && call.receiver != null) {
+      if (thrown != null && !CallbackCalls.isStream(call) && call.receiver != null) {
         checkChanges(t, call.receiver, call);
       }
     } catch (Throwable error) {

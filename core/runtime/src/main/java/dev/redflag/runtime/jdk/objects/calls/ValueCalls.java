@@ -154,10 +154,22 @@ public final class ValueCalls {
     if (structure) {
       CoarseStates.beforeMove(t, map, site);
     }
-    Views.accessStructure(t, receiver, effect, structure, site);
+    if (place == MapPlaces.NONE && effect.isOfFunction() && insertsAbsentKey(number)) {
+      t.jdk.readsForWrite = true;
+    }
+    try {
+      Views.accessStructure(t, receiver, effect, structure, site);
+    } finally {
+      t.jdk.readsForWrite = false;
+    }
     if (!structure) {
       MapValues.checkValue(t, map, place, key, false, site);
     }
+  }
+
+  /** Returns true if a method with a function adds a key that the map lacks. */
+  private static boolean insertsAbsentKey(int number) {
+    return !StateTable.method(number).name().equals("computeIfPresent");
   }
 
   /** Checks a read of the value under a key. */

@@ -103,6 +103,16 @@ public final class ClassTraits {
     return iteratorEnd != null && iteratorEnd.isReached(iterator, method);
   }
 
+  /** Returns true for an iterator whose {@code hasNext} does not look at its collection. */
+  public boolean knowsItsEnd() {
+    return iteratorEnd != null && iteratorEnd.isKnownToIterator();
+  }
+
+  /** Returns true if an iterator is at its end, and needs its collection no more to notice that. */
+  public boolean hasLeftSource(Object iterator) {
+    return knowsItsEnd() && isAtEnd(iterator, "next");
+  }
+
   /** Returns true if the class has no state, but the method reads the state of its argument. */
   public boolean readsArgument(int number) {
     return statelessComparer && StateTable.method(number).name().equals("equals");

@@ -109,6 +109,11 @@ record IteratorEnd(long cursor, How how, long limit, long inner) {
     return Memory.U.objectFieldOffset(c.getDeclaredField(field));
   }
 
+  /** Returns true if {@code hasNext} reads only the iterator, and not its collection. */
+  boolean isKnownToIterator() {
+    return how == How.NEXT || how == How.FENCED || how == How.LEFT;
+  }
+
   /** Whether {@code next}, or {@code previous}, would throw. */
   boolean isReached(Object iterator, String method) {
     if (method.equals("previous")) {

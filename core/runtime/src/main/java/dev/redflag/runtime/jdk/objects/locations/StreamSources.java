@@ -14,6 +14,7 @@ public final class StreamSources {
   private static final long PREVIOUS = offset(PIPELINE, "previousStage");
   private static final long FIRST = offset(PIPELINE, "sourceStage");
   private static final long SPLITERATOR = offset(PIPELINE, "sourceSpliterator");
+  private static final long PARALLEL = offset(PIPELINE, "parallel");
 
   /** Spliterators, and the field that has what they go through. */
   private static final Source[] SOURCES = {
@@ -83,6 +84,11 @@ public final class StreamSources {
       }
     }
     return false;
+  }
+
+  /** Returns true if a stream with a known {@link #spliterator} may run in several threads. */
+  public static boolean isParallel(Object stream) {
+    return PARALLEL < 0 || Memory.U.getBoolean(Memory.U.getReference(stream, FIRST), PARALLEL);
   }
 
   /** Returns true if a stage takes all elements from the source before it passes one on. */
