@@ -334,4 +334,29 @@ class ShopTests {
       log("tear-down");
     }
   }
+
+  /** The second test hangs in a deadlock of class initializers. */
+  @TestMethodOrder(MethodOrderer.MethodName.class)
+  static class Hanging {
+    private static final Phaser MEETING = new Phaser(2);
+
+    static class Left {
+      static final Object PARTNER = MEETING.arriveAndAwaitAdvance() < 0 ? null : new Right();
+    }
+
+    static class Right {
+      static final Object PARTNER = MEETING.arriveAndAwaitAdvance() < 0 ? null : new Left();
+    }
+
+    @Test
+    void first() throws IOException {
+      log("first");
+    }
+
+    @Test
+    void second() {
+      new Thread(() -> new Left()).start();
+      new Right();
+    }
+  }
 }

@@ -174,6 +174,15 @@ class DeepIT {
   }
 
   @Test
+  void aDeadlockOfTheOrdinaryRunEndsItsJvmAndIsTheAnswer() throws IOException {
+    Outcome outcome = redflag("deep --twins=false", "Hanging");
+    assertThat(outcome.stderr())
+        .containsSubsequence("WARNING: DEADLOCK", "ending this JVM", "1. Harm shown: ")
+        .doesNotContain("raise the timeout", "skip themselves");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
+  }
+
+  @Test
   void theTotalIsNotSpentOnAnApplicationThatNeverStopsInPlace() throws IOException {
     Outcome outcome = redflag("deep --seed 1 --total 10h --twins=false", "NeverStopping");
     assertThat(calls()).filteredOn("stop"::equals).hasSize(3);

@@ -182,6 +182,29 @@ class SchedulesIT {
 
   @ParameterizedTest
   @MethodSource("jdks")
+  void aDeadlockOfClassInitializersIsReportedAndASlowOneIsNot(Jdk jdk) throws IOException {
+    Outcome run =
+        launch(
+            jdk,
+            List.of(
+                "run", "--deadlocks", "--session", file("session"), "--json", file("live.json")),
+            "programs.Initializers",
+            file("session"));
+
+    assertThat(run.status()).as(run.stderr()).isEqualTo(66);
+    assertThat(findings("live.json"))
+        .allMatch(f -> f.confidence() == Confidence.PROVED && f.fix().contains("holder class"))
+        .map(f -> f.variable().replace("the initialization of programs.Initializers$", ""))
+        .containsExactlyInAnyOrder(
+            "Dot, Shape",
+            "Left, Right",
+            "java.lang.Object, Driver",
+            "Joiner, the result of a task",
+            "Loader, the result of a task");
+  }
+
+  @ParameterizedTest
+  @MethodSource("jdks")
   void checkThenActNeedsADependentActAndAConflictingUpdate(Jdk jdk) throws IOException {
     Outcome run =
         launch(

@@ -132,6 +132,21 @@ class DeepBuildIT {
   }
 
   @Test
+  void aTestThatHangsInADeadlockDoesNotHangTheBuild() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.main(
+        """
+        public class Accounts {
+          private static final Phaser BOTH = new Phaser(2);
+          public static void move(Object from, Object to) { synchronized (from) { BOTH.arriveAndAwaitAdvance(); synchronized (to) { to.notifyAll(); } } }
+        }""");
+    project.test(
+        "class AccountsTest { @Test void moves() { Object a = new Object(), b = new Object(); new Thread(() -> Accounts.move(a, b)).start(); Accounts.move(b, a); } }");
+    assertThat(Maven.run(project.sample, Maven.PLUGIN + ":deep").failed())
+        .contains("ending this JVM", "1. Harm shown: ", "com.acme.Accounts.move");
+  }
+
+  @Test
   void anOldSurefireWithAJvmPerClassStartsNoneAfterTheDeadline() throws Exception {
     SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUNIT4);
     project.configure(

@@ -1,10 +1,12 @@
 package dev.redflag.predict;
 
 import dev.redflag.analysis.finding.Frames;
+import dev.redflag.predict.runtime.detector.ScheduleThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
 import dev.redflag.runtime.thread.ThreadState;
+import java.lang.management.LockInfo;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.reflect.Modifier;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -25,6 +28,11 @@ final class BlockedThreads {
   private static final long THREAD_ID = Memory.offset(Thread.class, "tid");
   private static final long OWNER =
       Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+  private static final long RUNNER = Memory.offset(FutureTask.class, "runner");
+
+  /** What a thread holds while another one joins it, or waits for its future. */
+  private static final String TASK = "the result of a task";
+
   static final boolean MANAGEMENT = ModuleLayer.boot().findModule("java.management").isPresent();
 
   /**
@@ -75,6 +83,52 @@ final class BlockedThreads {
         || (state == Thread.State.WAITING && lockOf(thread) != null);
   }
 
+  /** Returns a number that changes when a blocked thread takes a lock, or blocks again. */
+  static long progressOf(ThreadState t) {
+    ThreadInfo info = infoOf(t);
+    return ScheduleThread.progress(t)
+        + (info == null ? 0 : info.getBlockedCount() + info.getWaitedCount());
+  }
+
+  private static @Nullable ThreadInfo infoOf(ThreadState t) {
+    return (MANAGEMENT && !t.virtual)
+        ? ManagementFactory.getThreadMXBean().getThreadInfo(idOf(t.thread))
+        : null;
+  }
+
+  static boolean isTask(Holder holder) {
+    return holder.lock().equals(TASK);
+  }
+
+  /** Returns the thread that a waiting one joins, or that runs the task whose result it needs. */
+  Wait waitForTask(ThreadState t) {
+    Object runner =
+        LockSupport.getBlocker(t.thread) instanceof FutureTask<?> task
+            ? Memory.U.getReferenceVolatile(task, RUNNER)
+            : null;
+    ThreadInfo info = runner == null ? infoOf(t) : null;
+    LockInfo joined = (info != null && isJoining(t.thread)) ? info.getLockInfo() : null;
+    List<Holder> holders = new ArrayList<>();
+    for (ThreadState other : byId.values()) {
+      if ((runner instanceof Thread running && idOf(running) == idOf(other.thread))
+          || (joined != null
+              && joined.getIdentityHashCode() == System.identityHashCode(other.thread))) {
+        holders.add(new Holder(other, TASK, null));
+      }
+    }
+    return new Wait(t.thread.getState() == Thread.State.WAITING ? holders : List.of(), false);
+  }
+
+  private static boolean isJoining(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .dropWhile(frame -> frame.getClassName().equals("java.lang.Object"))
+        .limit(1)
+        .anyMatch(
+            frame ->
+                frame.getClassName().equals("java.lang.Thread")
+                    && frame.getMethodName().equals("join"));
+  }
+
   private static @Nullable Object lockOf(Thread thread) {
     Object blocker = LockSupport.getBlocker(thread);
     return (blocker instanceof AbstractOwnableSynchronizer
@@ -113,7 +167,7 @@ final class BlockedThreads {
   }
 
   private List<Holder> holderOfMonitor(ThreadState t) {
-    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(idOf(t.thread));
+    ThreadInfo info = infoOf(t);
     if (info == null || info.getLockInfo() == null) {
       return List.of();
     }

@@ -1,5 +1,7 @@
 package dev.redflag.predict;
 
+import dev.redflag.agent.lifecycle.JvmEnd;
+import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.predict.BlockedThreads.Holder;
 import dev.redflag.predict.BlockedThreads.Wait;
 import dev.redflag.predict.runtime.detector.ScheduleThread;
@@ -18,6 +20,7 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.Attribution;
 import dev.redflag.runtime.work.RunningTests;
+import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports deadlocks while the program hangs. No hook runs before a synchronized method blocks, so
@@ -39,20 +43,62 @@ final class DeadlockWatchdog implements Runnable {
   private static final long PERIOD_MILLIS = 200;
   private static final long PERIOD_AT_EXIT_MILLIS = 20;
 
-  /** The threads that were blocked at the last poll, with their progress. */
-  private Map<ThreadState, Integer> blocked = Map.of();
+  private static final String FIX_OF_INITIALIZERS =
+      "a static initializer must not use a subclass, or wait for a lock or a thread, that needs its class;"
+          + " move that code to a separate holder class, or initialize the classes in one thread before other threads use them";
 
+  /** Whether every deadlock is wanted, and not only one in which the JVM hangs. */
+  private final boolean reportsAll;
+
+  private final @Nullable HangLimit hangs;
+  private final InitializerWaits initializers;
+
+  /** The threads that were blocked at the last poll, with their progress. */
+  private Map<ThreadState, Long> blocked = Map.of();
+
+  /** The cycles of the last poll, and the threads that were in or behind them. */
   private Set<Set<Holder>> cycles = Set.of();
-  private final Set<Set<Holder>> reported = new HashSet<>();
+
+  private volatile Set<ThreadState> doomed = Set.of();
+  private final Map<Set<Holder>, RaceRecord> proved = new HashMap<>();
   private final CarrierWatch carriers = new CarrierWatch();
+
+  private DeadlockWatchdog(
+      Instrumentation instrumentation, boolean reportsAll, @Nullable HangLimit hangs) {
+    this.reportsAll = reportsAll;
+    this.hangs = hangs;
+    this.initializers = new InitializerWaits(instrumentation);
+  }
+
+  /**
+   * Starts the watchdog's thread.
+   *
+   * @param reportsAll whether the option deadlocks is on
+   * @param hangs ends the JVM if it hangs in a deadlock; null to leave it hanging
+   */
+  static void start(
+      Instrumentation instrumentation, boolean reportsAll, @Nullable HangLimit hangs) {
+    DeadlockWatchdog watchdog = new DeadlockWatchdog(instrumentation, reportsAll, hangs);
+    OwnThread.start("Redflag deadlock watchdog", watchdog);
+    if (reportsAll) {
+      JvmEnd.beforeReport(watchdog::checkAtExit);
+    }
+  }
 
   @Override
   public void run() {
     Threads.current().inRuntime = true;
     while (Faults.count() == 0) {
-      pause(PERIOD_MILLIS);
+      pause(reportsAll ? PERIOD_MILLIS : 5 * PERIOD_MILLIS);
       try {
         poll();
+        List<RaceRecord> present = presentDeadlocks();
+        if (hangs != null && hangs.isReached(doomed, present, System.nanoTime())) {
+          if (!reportsAll) {
+            present.forEach(Races::publish);
+          }
+          hangs.endJvm(present);
+        }
       } catch (OutOfMemoryError e) {
         // This is the program's problem, and it may pass.
       } catch (RuntimeException | LinkageError e) {
@@ -62,10 +108,14 @@ final class DeadlockWatchdog implements Runnable {
   }
 
   /** Finds a deadlock of daemon threads that began just before the JVM ends. */
-  void checkAtExit() {
-    for (int i = 0; i < 3 && poll(); i++) {
+  private void checkAtExit() {
+    for (int i = 0; i < 4 && (poll() || (i == 0 && initializers.isUndecided())); i++) {
       pause(PERIOD_AT_EXIT_MILLIS);
     }
+  }
+
+  private synchronized List<RaceRecord> presentDeadlocks() {
+    return cycles.stream().map(proved::get).filter(Objects::nonNull).toList();
   }
 
   private static void pause(long millis) {
@@ -83,31 +133,42 @@ final class DeadlockWatchdog implements Runnable {
   private synchronized boolean poll() {
     List<RaceRecord> found = new ArrayList<>();
     boolean anyBlocked = examine(found);
-    found.forEach(Races::publish);
+    if (reportsAll) {
+      found.forEach(Races::publish);
+    }
     return anyBlocked;
   }
 
   private boolean examine(List<RaceRecord> found) {
     List<ThreadState> threads = Threads.all();
-    Map<ThreadState, Integer> now = new HashMap<>();
-    threads.stream()
-        .filter(t -> BlockedThreads.isBlocked(t.thread))
-        .forEach(t -> now.put(t, ScheduleThread.progress(t)));
+    Map<ThreadState, Long> now = new HashMap<>(initializers.poll(threads));
+    boolean awaitsClass = !now.isEmpty();
+    for (ThreadState t : threads) {
+      // Only the option deadlocks counts the locks that a virtual thread takes.
+      if ((reportsAll || (BlockedThreads.MANAGEMENT && !t.virtual))
+          && (BlockedThreads.isBlocked(t.thread)
+              || (awaitsClass && t.thread.getState() == Thread.State.WAITING))) {
+        now.put(t, BlockedThreads.progressOf(t));
+      }
+    }
     List<ThreadState> stuck =
         now.keySet().stream().filter(t -> Objects.equals(now.get(t), blocked.get(t))).toList();
     blocked = now;
     Set<Set<Holder>> before = cycles;
     cycles = new HashSet<>();
+    doomed = Set.of();
     for (List<Holder> cycle :
         stuck.isEmpty() ? List.<List<Holder>>of() : findCycles(threads, stuck)) {
       Set<Holder> members = Set.copyOf(cycle);
       cycles.add(members);
-      if (before.contains(members) && reported.add(members)) {
-        found.add(recordOf(cycle));
+      if (before.contains(members) && !proved.containsKey(members)) {
+        RaceRecord record = recordOf(cycle);
+        proved.put(members, record);
+        found.add(record);
       }
     }
     // A cycle of pinned threads also keeps the carriers, which is no second finding.
-    RaceRecord starvation = cycles.isEmpty() ? carriers.poll(threads) : null;
+    RaceRecord starvation = (reportsAll && cycles.isEmpty()) ? carriers.poll(threads) : null;
     if (starvation != null) {
       found.add(starvation);
     }
@@ -115,14 +176,21 @@ final class DeadlockWatchdog implements Runnable {
   }
 
   /** In each cycle, a holder's thread waits for the lock of the next holder. */
-  private static List<List<Holder>> findCycles(List<ThreadState> threads, List<ThreadState> stuck) {
+  private List<List<Holder>> findCycles(List<ThreadState> threads, List<ThreadState> stuck) {
     BlockedThreads locks = new BlockedThreads(threads);
     Map<ThreadState, Wait> waits = new HashMap<>();
-    stuck.forEach(t -> waits.put(t, locks.waitOf(t)));
+    for (ThreadState t : stuck) {
+      Wait wait = initializers.waitOf(t, threads);
+      if (wait == null) {
+        wait = BlockedThreads.isBlocked(t.thread) ? locks.waitOf(t) : locks.waitForTask(t);
+      }
+      waits.put(t, wait);
+    }
     boolean shrunk = true;
     while (shrunk) {
       shrunk = waits.values().removeIf(wait -> !isBlockedBy(wait, waits.keySet()));
     }
+    doomed = Set.copyOf(waits.keySet());
     List<List<Holder>> cycles = new ArrayList<>();
     Set<ThreadState> visited = new HashSet<>();
     for (ThreadState start : stuck) {
@@ -146,7 +214,11 @@ final class DeadlockWatchdog implements Runnable {
               && cycle.stream().map(Holder::lock).distinct().count() == 1
               && cycle.stream()
                   .anyMatch(h -> h.sync() == null || !h.thread().locks.holds(h.sync(), true));
-      if (!cycle.isEmpty() && !handedOver) {
+      // Waits for tasks are examined only beside waits for classes, so no other cycle has them.
+      boolean isComplete =
+          cycle.stream().noneMatch(BlockedThreads::isTask)
+              || cycle.stream().anyMatch(InitializerWaits::isInitialization);
+      if (!cycle.isEmpty() && !handedOver && isComplete) {
         cycles.add(cycle);
       }
     }
@@ -164,7 +236,10 @@ final class DeadlockWatchdog implements Runnable {
     for (int i = 0; i < cycle.size(); i++) {
       steps.addAll(stepsOf(cycle.get(i), cycle.get((i + 1) % cycle.size()).lock()));
     }
-    return recordOf(Claim.ACTUAL_DEADLOCK, steps, cycle.stream().map(Holder::thread).toList());
+    boolean ofInitializers = cycle.stream().anyMatch(InitializerWaits::isInitialization);
+    RaceRecord record =
+        recordOf(Claim.ACTUAL_DEADLOCK, steps, cycle.stream().map(Holder::thread).toList());
+    return ofInitializers ? DeadlockRecords.withFix(record, FIX_OF_INITIALIZERS) : record;
   }
 
   /** Returns the record of a deadlock, which belongs to the tests of the given threads. */
@@ -186,12 +261,12 @@ final class DeadlockWatchdog implements Runnable {
     StackTraceElement[] stack = stackOf(t.thread);
     Site site = holder.sync() == null ? null : Sites.site(ScheduleThread.siteOf(t, holder.sync()));
     String name = Threads.nameOf(t.thread);
+    StackTraceElement[] atHold =
+        (InitializerWaits.isInitialization(holder) || BlockedThreads.isTask(holder))
+            ? InitializerWaits.stackOfHold(holder, stack)
+            : DeadlockRecords.stackOfHold(stack, site, holder.lock());
     return List.of(
-        new StepRecord(
-            Role.HOLDS,
-            name,
-            holder.lock(),
-            DeadlockRecords.stackOfHold(stack, site, holder.lock())),
+        new StepRecord(Role.HOLDS, name, holder.lock(), atHold),
         new StepRecord(Role.WANTS, name, wanted, stack));
   }
 

@@ -1,7 +1,6 @@
 package dev.redflag.predict;
 
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.lifecycle.RuntimeClasses;
 import dev.redflag.agent.mode.Analyses;
 import dev.redflag.agent.options.Options;
@@ -149,11 +148,6 @@ public final class ScheduleAnalyses implements Analyses, CallListener {
 
   @Override
   public void start() {
-    if (options.deadlocks()) {
-      DeadlockWatchdog watchdog = new DeadlockWatchdog();
-      OwnThread.start("Redflag deadlock watchdog", watchdog);
-      JvmEnd.beforeReport(watchdog::checkAtExit);
-    }
     JvmEnd.beforeReport(this::reportLosses);
   }
 

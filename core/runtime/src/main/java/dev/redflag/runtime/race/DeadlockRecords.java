@@ -27,6 +27,18 @@ public final class DeadlockRecords {
    */
   public static RaceRecord of(
       Claim claim, StepRecord[] steps, String[] witness, Attribution attribution) {
+    return of(new EvidenceRecord(claim, witness, steps, null), attribution);
+  }
+
+  /** Returns the record of a cycle with a fix for its cause. */
+  public static RaceRecord withFix(RaceRecord cycle, String fix) {
+    EvidenceRecord seen = cycle.evidence();
+    return of(
+        new EvidenceRecord(seen.claim(), seen.witness(), seen.steps(), fix), cycle.attribution());
+  }
+
+  private static RaceRecord of(EvidenceRecord evidence, Attribution attribution) {
+    StepRecord[] steps = evidence.steps();
     return new RaceRecord(
         "deadlocks",
         LocationKind.OBJECT,
@@ -41,7 +53,7 @@ public final class DeadlockRecords {
         null,
         0,
         attribution,
-        new EvidenceRecord(claim, witness, steps, null),
+        evidence,
         null);
   }
 
