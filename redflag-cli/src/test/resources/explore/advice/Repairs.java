@@ -2016,6 +2016,38 @@ public class Repairs {
     }
   }
 
+  // Fix: hold one lock around each whole use of ... or give each thread its own instance; its
+  // fields
+  public static class OfOwnTable {
+    static final class Table {
+      private String[] keys = new String[1];
+      private int size;
+
+      void add(String key) {
+        if (size == keys.length) {
+          keys = Arrays.copyOf(keys, 2 * size);
+        }
+        keys[size++] = key;
+      }
+    }
+
+    private final Table table = new Table();
+
+    @Test
+    void before() {
+      twice(() -> table.add(key()));
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(() -> table.add(key())));
+      assertEquals(2, table.size);
+
+      ThreadLocal<Table> own = ThreadLocal.withInitial(Table::new);
+      twice(() -> own.get().add(key()));
+    }
+  }
+
   /** A race is reported once, so the first test that has it decides its advice. */
   @TestMethodOrder(MethodOrderer.MethodName.class)
   abstract static class InOrder {}

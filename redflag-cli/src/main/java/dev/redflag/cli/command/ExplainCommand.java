@@ -6,6 +6,7 @@ import dev.redflag.cli.session.SessionInput;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,12 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {" 0:the explanation was printed", "64:usage error, or no such finding"})
 final class ExplainCommand extends Subcommand {
+  /** The reports that deep, Maven and Gradle write by default. */
+  private static final List<String> REPORTS =
+      List.of(
+          "redflag-report/redflag.json",
+          "target/redflag/redflag.json",
+          "build/reports/redflag/redflag.json");
 
   @Parameters(
       index = "0",
@@ -33,7 +40,8 @@ final class ExplainCommand extends Subcommand {
       index = "1..*",
       arity = "0..*",
       paramLabel = "FILE",
-      description = "Session files or JSON reports that contain the finding.")
+      description =
+          "Session files or JSON reports that contain the finding. The default is the report of the last build or deep run in this directory.")
   private List<Path> files = new ArrayList<>();
 
   @Override
@@ -48,6 +56,9 @@ final class ExplainCommand extends Subcommand {
     String ofClass = FindingExplanation.ofClass(id);
     if (ofClass != null) {
       return ofClass;
+    }
+    if (files.isEmpty()) {
+      files = REPORTS.stream().map(Path::of).filter(Files::isRegularFile).toList();
     }
     if (files.isEmpty()) {
       throw CommandException.usage(

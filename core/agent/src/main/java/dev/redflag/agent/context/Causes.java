@@ -11,11 +11,14 @@ import static dev.redflag.runtime.site.AccessShape.UPDATE;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
+import dev.redflag.runtime.race.VariableUse;
 import dev.redflag.runtime.site.AccessShape;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteIndex;
@@ -41,16 +44,21 @@ final class Causes {
           RaceClass.STATIC_FIELD,
           RaceClass.UNORDERED);
   private static final Set<String> NUMBERS = Set.of("I", "J", "S", "F", "D");
+  private static final String WRITE_FIRST =
+      "write the field before you send or hand over the object, and leave the object to the receiver afterwards";
+
   private static final String KEEP_LOCAL =
       "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call";
 
   private final ProgramClasses classes;
+  private final Owners owners;
 
   /** The uses of the latest race's field, because one line usually has several races. */
   private @Nullable WholeUse latestUse;
 
   Causes(ProgramClasses classes) {
     this.classes = classes;
+    this.owners = new Owners(classes);
   }
 
   /** Returns the finding with a fix for its cause, or unchanged if no cause is recognized. */
@@ -63,8 +71,10 @@ final class Causes {
               .withEvidence(
                   new Evidence(
                       seen.witness(), seen.steps(), KEEP_LOCAL, seen.note(), seen.harm())));
-    } else if (!finding.kind().isRace() || finding.context().origin() != Origin.PROJECT) {
+    } else if (!finding.kind().isRace()) {
       return finding;
+    } else if (finding.context().origin() != Origin.PROJECT) {
+      return finding.withContext(finding.context().withOwner(ownerOf(race, finding)));
     }
     String wait = missingWait(race);
     if (wait != null && finding.context().inTestCode()) {
@@ -72,9 +82,35 @@ final class Causes {
     }
     Finding explained =
         finding.context().object() == null ? ofField(race, finding) : ofObject(race, finding);
+    explained = withOwner(race, explained);
     return wait == null
         ? explained
         : withFix(explained, wait + ". If the threads may overlap, " + Advice.of(explained));
+  }
+
+  /** Twins name the shared object themselves, and so does a finding on a library's object. */
+  private @Nullable Owner ownerOf(RaceRecord race, Finding finding) {
+    FindingContext context = finding.context();
+    boolean isNamed =
+        race.sharedPath() != null || (context.jar() != null && context.origin() == Origin.PROJECT);
+    return isNamed ? null : owners.find(race, finding);
+  }
+
+  /** Replaces the fix for one variable by that for its object, unless the cause is another one. */
+  private Finding withOwner(RaceRecord race, Finding finding) {
+    String fix = finding.context().fix();
+    boolean hasOtherCause =
+        WRITE_FIRST.equals(fix)
+            || (fix != null
+                && fix.equals(Advice.ofField(RaceClass.UNORDERED, VariableUse.OTHER_INSTANCE)));
+    Owner owner = hasOtherCause ? null : ownerOf(race, finding);
+    if (owner == null) {
+      return finding;
+    }
+    Finding part = finding.withContext(finding.context().withOwner(owner));
+    boolean misleads = blamesVisibility(part) || part.raceClass() == RaceClass.TORN_VALUE;
+    return withFix(
+        misleads ? part.withClass(RaceClass.COLLECTION_MISUSE, null) : part, Advice.ofOwner(owner));
   }
 
   private Finding ofObject(RaceRecord race, Finding finding) {
@@ -106,8 +142,7 @@ final class Causes {
       return withCause(
           finding,
           "the writer creates the object, and passes it on before it sets the field",
-          "write the field before you send or hand over the object, and leave the object to the"
-              + " receiver afterwards");
+          WRITE_FIRST);
     }
     if (isResetByEachCall(race)) {
       return withFix(finding, KEEP_LOCAL);
@@ -286,10 +321,13 @@ final class Causes {
 
   /** The patterns that blame visibility would mislead, so they are replaced. */
   private static Finding withCause(Finding finding, String reason, String fix) {
-    boolean misleads =
-        finding.raceClass() == RaceClass.FLAG
-            || finding.raceClass() == RaceClass.UNSAFE_PUBLICATION;
-    return withFix(misleads ? finding.withClass(RaceClass.UNORDERED, reason) : finding, fix);
+    return withFix(
+        blamesVisibility(finding) ? finding.withClass(RaceClass.UNORDERED, reason) : finding, fix);
+  }
+
+  private static boolean blamesVisibility(Finding finding) {
+    return finding.raceClass() == RaceClass.FLAG
+        || finding.raceClass() == RaceClass.UNSAFE_PUBLICATION;
   }
 
   private static Finding withFix(Finding finding, String fix) {

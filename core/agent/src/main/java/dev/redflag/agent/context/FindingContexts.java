@@ -234,7 +234,7 @@ public final class FindingContexts {
   }
 
   /** Chooses by name, so that the result does not depend on which access came first. */
-  private static @Nullable Holder first(@Nullable Holder one, @Nullable Holder other) {
+  static @Nullable Holder first(@Nullable Holder one, @Nullable Holder other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }

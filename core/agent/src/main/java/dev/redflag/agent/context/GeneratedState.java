@@ -90,7 +90,9 @@ record GeneratedState(ProgramClasses classes) {
             known.inTestCode(),
             null,
             known.sharedThrough(),
-            known.sharedField());
+            known.sharedField(),
+            null,
+            null);
     return new Finding(
         FindingId.hash(type, pattern.key(), isStatic ? GENERATOR : ""),
         type,

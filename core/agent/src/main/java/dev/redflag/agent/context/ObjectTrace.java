@@ -79,12 +79,35 @@ final class ObjectTrace {
   private int steps;
 
   ObjectTrace(ProgramCode program, RaceRecord race, AccessRecord access) {
+    this(program, access.stack(), 0, new RacingOperands(program, race, access).find());
+  }
+
+  private ObjectTrace(
+      ProgramCode program, StackTraceElement[] stack, int level, List<Operand> operands) {
     this.program = program;
-    this.stack = access.stack();
+    this.stack = stack;
     Route start = new Route(List.of(), true, false, Root.UNKNOWN);
-    for (Operand operand : new RacingOperands(program, race, access).find()) {
-      routes.addAll(follow(operand, new Caller(null, null, 0), start));
+    for (Operand operand : operands) {
+      routes.addAll(follow(operand, new Caller(null, null, level), start));
     }
+  }
+
+  /** Follows the object whose method runs at a level of a stack trace. */
+  static ObjectTrace ofReceiver(ProgramCode program, StackTraceElement[] stack, int level) {
+    List<Operand> receivers = new ArrayList<>();
+    for (Operand use : program.onLine(stack, level + 1)) {
+      if (use.user() instanceof MethodInsnNode call
+          && call.getOpcode() != Opcodes.INVOKESTATIC
+          && call.name.equals(stack[level].getMethodName())) {
+        receivers.add(new Operand(use.code(), call, Type.getArgumentCount(call.desc)));
+      }
+    }
+    return new ObjectTrace(program, stack, level + 1, receivers);
+  }
+
+  /** Returns the field nearest to the object on each route that has one. */
+  List<Holder> nearestFields() {
+    return routes.stream().flatMap(route -> route.fields.stream().limit(1)).distinct().toList();
   }
 
   /** Returns the field that holds the object. */

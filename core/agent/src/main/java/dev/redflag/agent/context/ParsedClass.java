@@ -25,6 +25,8 @@ final class ParsedClass extends ClassNode {
   private final Map<MethodNode, Optional<List<CodeStep>>> steps = new HashMap<>();
   private final Map<String, Set<String>> counters = new HashMap<>();
 
+  private final Map<MethodNode, FieldChanges> changes = new HashMap<>();
+
   private ParsedClass() {
     super(Opcodes.ASM9);
   }
@@ -42,6 +44,16 @@ final class ParsedClass extends ClassNode {
   /** Returns the steps of a method, or null if it cannot be analyzed. */
   @Nullable List<CodeStep> stepsOf(MethodNode method) {
     return steps.computeIfAbsent(method, this::readSteps).orElse(null);
+  }
+
+  /** Returns what a method does with instance fields. */
+  FieldChanges changesOf(MethodNode method) {
+    return changes.computeIfAbsent(method, this::readChanges);
+  }
+
+  private FieldChanges readChanges(MethodNode method) {
+    ProgramCode.Code code = method.instructions.size() == 0 ? null : codeOf(method);
+    return code == null ? FieldChanges.NONE : FieldChanges.of(code);
   }
 
   /** Returns the fields that the methods with a name first reset and then count in. */

@@ -77,7 +77,9 @@ record UserNames(ProgramClasses classes) {
         c.inTestCode(),
         textOrNull(c.fix()),
         path,
-        narrowest);
+        narrowest,
+        c.owner(),
+        c.printedAs());
   }
 
   private Evidence evidence(Evidence e) {

@@ -123,6 +123,7 @@ public final class FindingPrinter implements RaceSink {
         || (Evidence.of(finding).occurred() && !Evidence.of(before).occurred())
         || (fails && !options.policy().fails(before))) {
       printed.put(group, finding);
+      tests.notePrinted(finding);
       return options.everyFinding() ? FindingText.unfolded(finding) : FindingText.of(finding);
     }
     if (finding.kind().isRace()

@@ -2,12 +2,14 @@ package dev.redflag.agent.tests;
 
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.report.session.PrintedMarks;
 import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.session.TestJvmMark;
 import dev.redflag.report.text.FindingText;
@@ -211,6 +213,8 @@ public final class TestFailures {
     out.append(first.kind().title()).append(" on ");
     SharedObject object = first.context().object();
     String name = object == null ? first.variable() : object.type() + " in " + object.place();
+    Owner owner = groups.get(0).owner();
+    name = owner == null ? name : owner.description();
     out.append(Objects.requireNonNullElse(first.context().sharedField(), name));
     if (groups.size() > 1) {
       out.append(" and ").append(Plural.of(groups.size() - 1, "more variable"));
@@ -222,10 +226,23 @@ public final class TestFailures {
       }
     }
     if (fresh.isEmpty()) {
-      out.append("; an earlier failure shows it in full (finding " + first.shortId() + ")");
+      out.append(
+          "; an earlier failure shows it in full (finding "
+              + printed.printedIdOf(groups.get(0))
+              + ")");
     }
-    fresh.forEach(group -> out.append('\n').append(FindingText.withoutRules(group)));
+    for (RaceGroup group : fresh) {
+      out.append('\n').append(FindingText.withoutRules(group));
+      notePrinted(group.lead());
+    }
     return out.toString();
+  }
+
+  /** Lets the summary of the launch cite a finding that has been printed in full. */
+  public void notePrinted(Finding finding) {
+    if (options.launch() != null) {
+      PrintedMarks.leave(options.launch(), finding);
+    }
   }
 
   /** Returns a stack trace that only names a test. */

@@ -105,6 +105,14 @@ public final class Advice {
             + ". If its documentation says that it is, the race is the library's: upgrade it, or report the race to its authors";
   }
 
+  /** Returns the fix for a race on one of several variables that form an object's structure. */
+  public static String ofOwner(FindingContext.Owner owner) {
+    return "hold one lock around each whole use of "
+        + (owner.holder() == null ? "this " : "the ")
+        + owner.description()
+        + ", or give each thread its own instance; its fields change together, so a volatile or atomic field is not enough";
+  }
+
   /**
    * Returns the fix for a race between twins, or null if the usual one fits its root.
    *

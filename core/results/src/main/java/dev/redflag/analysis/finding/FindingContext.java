@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param fix advice for the cause of the race, which replaces the usual advice of its pattern
  * @param sharedThrough for a race between twins, the fields from the root to the object; else empty
  * @param sharedField the narrowest field that explains a race between twins; by default, its root
+ * @param owner the object whose data structure the variable is a part of
+ * @param printedAs the pattern with which this launch has printed the finding; no file keeps it
  */
 @NullMarked
 public record FindingContext(
@@ -36,7 +38,9 @@ public record FindingContext(
     boolean inTestCode,
     @Nullable String fix,
     List<String> sharedThrough,
-    @Nullable String sharedField) {
+    @Nullable String sharedField,
+    @Nullable Owner owner,
+    @Nullable RaceClass printedAs) {
   /** The scope, as files name it, of a finding that lies wholly in test code. */
   public static final String TEST_SCOPE = "test";
 
@@ -48,7 +52,7 @@ public record FindingContext(
       List<String> tests,
       @Nullable SharedObject object,
       @Nullable String doubt) {
-    this(origin, jar, module, tests, object, doubt, null, false, null, List.of(), null);
+    this(origin, jar, module, tests, object, doubt, null, false, null, List.of(), null, null, null);
   }
 
   /** The context of a finding about which nothing more is known. It counts as the project's. */
@@ -78,6 +82,26 @@ public record FindingContext(
    * @param held whether the place is a field
    */
   public record SharedObject(String type, String place, boolean held) {}
+
+  /**
+   * An object in which several fields and arrays form one data structure. All races on them are one
+   * bug.
+   *
+   * @param type its class
+   * @param holder the field that holds it, if that is known
+   * @param structure the first field of the structure, because an object can have several
+   */
+  public record Owner(String type, @Nullable String holder, String structure) {
+    /** Returns the field that holds the object, or else its class. */
+    public String name() {
+      return holder == null ? type : holder;
+    }
+
+    /** Returns the class with the field, as reports show them. */
+    public String description() {
+      return holder == null ? type : type + " in " + holder;
+    }
+  }
 
   public FindingContext {
     sharedThrough = List.copyOf(sharedThrough);
@@ -136,7 +160,50 @@ public record FindingContext(
       boolean test,
       @Nullable String fix) {
     return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, test, fix, sharedThrough, sharedField);
+        origin,
+        jar,
+        module,
+        tests,
+        object,
+        doubt,
+        evidence,
+        test,
+        fix,
+        sharedThrough,
+        sharedField,
+        owner,
+        printedAs);
+  }
+
+  private FindingContext with(
+      List<String> fields,
+      @Nullable String narrowest,
+      @Nullable Owner owner,
+      @Nullable RaceClass printedAs) {
+    return new FindingContext(
+        origin,
+        jar,
+        module,
+        tests,
+        object,
+        doubt,
+        evidence,
+        inTestCode,
+        fix,
+        fields,
+        narrowest,
+        owner,
+        printedAs);
+  }
+
+  /** Returns this context with another owner. */
+  public FindingContext withOwner(@Nullable Owner newOwner) {
+    return with(sharedThrough, sharedField, newOwner, printedAs);
+  }
+
+  /** Returns this context for a finding that was printed with a pattern. */
+  public FindingContext withPrintedAs(@Nullable RaceClass pattern) {
+    return with(sharedThrough, sharedField, owner, pattern);
   }
 
   /**
@@ -153,7 +220,6 @@ public record FindingContext(
 
   /** Returns this context for a race between twins, given the narrowest field that explains it. */
   public FindingContext withSharedThrough(List<String> fields, @Nullable String narrowest) {
-    return new FindingContext(
-        origin, jar, module, tests, object, doubt, evidence, inTestCode, fix, fields, narrowest);
+    return with(fields, narrowest, owner, printedAs);
   }
 }

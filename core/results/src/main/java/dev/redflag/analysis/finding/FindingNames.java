@@ -16,8 +16,7 @@ public final class FindingNames {
     String jar = finding.context().jar();
     return switch (kind) {
       case FIELD -> isRace ? List.of(variable, NormalizedNames.className(variable)) : List.of();
-      case OBJECT ->
-          (isRace && ObjectNames.apply(finding)) ? ObjectNames.covering(finding) : List.of();
+      case OBJECT -> isRace ? objects(finding) : List.of();
       case CLASS -> isRace ? List.of(declaringClass(finding)) : List.of();
       case RACE -> isRace ? inBothOrders(finding) : List.of();
       case DEPENDENCY -> (finding.isInDependency() && jar != null) ? List.of(jar) : List.of();
@@ -30,6 +29,16 @@ public final class FindingNames {
       case ANNOTATION -> Elements.of(finding);
       default -> List.of();
     };
+  }
+
+  private static List<String> objects(Finding finding) {
+    List<String> names =
+        new ArrayList<>(ObjectNames.apply(finding) ? ObjectNames.covering(finding) : List.of());
+    FindingContext.Owner owner = finding.context().owner();
+    if (owner != null) {
+      names.add(owner.name());
+    }
+    return names;
   }
 
   static List<Result.BaselineLine> baselineLines(Finding finding) {

@@ -27,6 +27,12 @@ public final class Findings {
           .thenComparing(f -> f.context().doubt() != null)
           .thenComparing(Finding::level);
 
+  /** A whole earlier stack trace says more, and so does a call that is known to have written. */
+  private static final Comparator<Finding> DETAIL =
+      Comparator.comparing((Finding f) -> f.earlier().wholeStack())
+          .thenComparing(
+              f -> f.kind() == Kind.OBJECT && f.current().write() && f.earlier().write());
+
   private Findings() {}
 
   /** The finding that a record is an instance of. */
@@ -198,13 +204,17 @@ public final class Findings {
             .thenComparing(f -> f.context().origin())
             .thenComparing(f -> f.context().inTestCode())
             .compare(a, b);
-    boolean second =
-        order > 0 || order == 0 && !a.earlier().wholeStack() && b.earlier().wholeStack();
+    int detail = DETAIL.compare(a, b);
+    boolean second = order > 0 || (order == 0 && detail < 0);
     Finding shown = second ? b : a;
     Finding hidden = second ? a : b;
     boolean graver = order == 0 && hidden.raceClass().compareTo(shown.raceClass()) < 0;
+    FindingContext context = shown.context().withTests(hidden.context().tests());
+    if (context.printedAs() == null && hidden.context().printedAs() != null) {
+      context = context.withPrintedAs(hidden.context().printedAs());
+    }
     return (graver ? shown.withClass(hidden.raceClass(), hidden.reason()) : shown)
-        .withContext(shown.context().withTests(hidden.context().tests()))
+        .withContext(context)
         .withCount(a.count() + b.count())
         .withSuppression(a.suppressed() && b.suppressed() ? shown.suppression() : null);
   }

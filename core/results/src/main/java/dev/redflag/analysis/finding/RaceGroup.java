@@ -1,5 +1,6 @@
 package dev.redflag.analysis.finding;
 
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The findings on one variable or one shared object. They usually have one cause and one fix, so
@@ -31,13 +33,15 @@ public record RaceGroup(List<Finding> findings) {
 
   /** Returns a text that is equal for the findings of one group. */
   public static String key(Finding finding) {
+    Owner owner = finding.context().owner();
+    String subject = owner == null ? subject(finding) : owner.name() + " " + owner.structure();
     return finding.suppressed()
         + " "
         + finding.known()
         + " "
         + finding.context().origin()
         + " "
-        + (finding.kind().isRace() ? subject(finding) : finding.id());
+        + (finding.kind().isRace() ? subject : finding.id());
   }
 
   /**
@@ -76,6 +80,34 @@ public record RaceGroup(List<Finding> findings) {
     String one = NormalizedNames.place(finding.current());
     String other = NormalizedNames.place(finding.earlier());
     return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  /** Returns the object of which several variables race, or null if the group has only one. */
+  public @Nullable Owner owner() {
+    boolean hasSeveral = findings.stream().map(RaceGroup::subject).distinct().count() > 1;
+    return hasSeveral ? findings.get(0).context().owner() : null;
+  }
+
+  /** Returns the name of what races: an object with several variables, or the one subject. */
+  public String name() {
+    Owner owner = owner();
+    return owner == null ? subject(findings.get(0)) : owner.name();
+  }
+
+  /** Returns this group led by a finding that the console has shown, as it was shown, if any. */
+  public RaceGroup asPrinted() {
+    List<Finding> reordered = new ArrayList<>(findings);
+    for (int i = 0; i < findings.size(); i++) {
+      Finding finding = findings.get(i);
+      RaceClass pattern = finding.context().printedAs();
+      if (pattern != null) {
+        reordered.remove(i);
+        reordered.add(
+            0, pattern == finding.raceClass() ? finding : finding.withClass(pattern, null));
+        break;
+      }
+    }
+    return new RaceGroup(reordered);
   }
 
   /** Returns the finding that stands for the group, with the tests and the cause of all of them. */

@@ -4,6 +4,7 @@ import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;
@@ -63,6 +64,14 @@ final class ContextRecords {
     if (context.fix() != null) {
       new PendingRecord(writer).text(context.fix()).writeAs(SessionFormat.FIX);
     }
+    Owner owner = context.owner();
+    if (owner != null) {
+      new PendingRecord(writer)
+          .text(owner.type())
+          .text(owner.holder())
+          .text(owner.structure())
+          .writeAs(SessionFormat.OWNER);
+    }
     if (context.root() != null) {
       new PendingRecord(writer)
           .texts(context.sharedThrough())
@@ -85,6 +94,12 @@ final class ContextRecords {
         new FindingContext(origin, jar, module, list(in, texts), object, doubt);
     AccessContext current = access(in, texts);
     return new Read(context, current, access(in, texts));
+  }
+
+  static Owner owner(Texts texts) throws ContainerException {
+    String type = Objects.requireNonNullElse(texts.next(), "");
+    String holder = texts.next();
+    return new Owner(type, holder, Objects.requireNonNullElse(texts.next(), ""));
   }
 
   private static AccessContext access(BlockReader in, Texts texts) throws ContainerException {

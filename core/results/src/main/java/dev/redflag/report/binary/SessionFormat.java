@@ -54,6 +54,9 @@ final class SessionFormat {
   /** A text. Follows {@link #SHARED_THROUGH}. Since release 0.7.0. */
   static final int SHARED_FIELD = 12;
 
+  /** type, holder, structure. Follows the context of a part of an object. Since release 0.11.0. */
+  static final int OWNER = 13;
+
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 

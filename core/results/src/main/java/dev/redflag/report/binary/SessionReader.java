@@ -156,6 +156,8 @@ public final class SessionReader {
         case SessionFormat.FIX -> amend(text(), FindingContext::withFix);
         case SessionFormat.SHARED_THROUGH ->
             amend(ContextRecords.list(in, this::text), FindingContext::withSharedThrough);
+        case SessionFormat.OWNER ->
+            amend(ContextRecords.owner(this::text), FindingContext::withOwner);
         case SessionFormat.SHARED_FIELD ->
             amend(text(), (known, field) -> known.withSharedThrough(known.sharedThrough(), field));
         case SessionFormat.SHARING ->

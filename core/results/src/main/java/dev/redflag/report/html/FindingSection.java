@@ -6,6 +6,7 @@ import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
@@ -60,7 +61,9 @@ final class FindingSection {
     html.markup("\" data-rank=\"" + number + "\" data-state=\"" + state + "\" data-text=\"");
     html.text(words(group))
         .markup("\"" + ((number == 1 && !f.suppressed()) ? " open" : "") + ">\n<summary>");
-    html.text(number + ". ").markup("<code>").text(variable(f)).markup("</code> ");
+    Owner owner = group.owner();
+    String name = owner == null ? variable(f) : owner.description();
+    html.text(number + ". ").markup("<code>").text(name).markup("</code> ");
     html.markup("<span class=\"where\">").text(where(f)).markup("</span> ");
     boolean ofProject = f.context().origin() == Origin.PROJECT;
     tag("", ofProject ? "project" : "dependency " + f.context().jar());
@@ -80,6 +83,9 @@ final class FindingSection {
       html.element(
           "p",
           f.variable() + " is shared through " + String.join(" → ", f.context().sharedThrough()));
+    }
+    if (f.context().owner() != null) {
+      html.element("p", variable(f) + " is part of " + f.context().owner().description());
     }
     List<String> tests = f.context().tests();
     if (tests.size() > 3) {

@@ -10,6 +10,7 @@ import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.run.Notice;
 import java.io.IOException;
@@ -33,6 +34,14 @@ final class ContextJson {
       out.name("object").beginObject();
       out.name("type").value(object.type());
       out.name(object.held() ? "holder" : "usedIn").value(object.place());
+      out.endObject();
+    }
+    Owner owner = context.owner();
+    if (owner != null) {
+      out.name("partOf").beginObject();
+      out.name("type").value(owner.type());
+      writeIfPresent(out, "holder", owner.holder());
+      out.name("structure").value(owner.structure());
       out.endObject();
     }
     JsonMembers.writeIfAny(out, "sharedThrough", context.sharedThrough());
@@ -63,7 +72,13 @@ final class ContextJson {
         FindingContext.TEST_SCOPE.equals(textIfPresent(o, "scope")),
         textIfPresent(o, "advice"),
         optionalStrings(o, "sharedThrough"),
-        textIfPresent(o, "sharedField"));
+        textIfPresent(o, "sharedField"),
+        o.has("partOf") ? owner(o.getAsJsonObject("partOf")) : null,
+        null);
+  }
+
+  private static Owner owner(JsonObject o) {
+    return new Owner(text(o, "type"), textIfPresent(o, "holder"), text(o, "structure"));
   }
 
   static void write(JsonWriter out, AccessContext context) throws IOException {

@@ -7,8 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class PrintedRaces {
-  private final Set<String> own = new HashSet<>();
+  /** By race, the short id that was printed for it; empty for a race on rows. */
+  private final Map<String, String> own = new HashMap<>();
+
   private final @Nullable Path directory;
 
   /** Uses a shared directory, or only this JVM's memory if it is null. */
@@ -29,28 +32,46 @@ public final class PrintedRaces {
 
   /** Returns true if the caller is the first to ask for a race, and so must print it. */
   public boolean tryClaim(RaceGroup race) {
-    return tryClaim(RaceGroup.key(race.lead()));
+    return tryClaim(RaceGroup.key(race.lead()), race.lead().shortId());
+  }
+
+  /** Returns the short id of the finding that was printed for a race that has been claimed. */
+  public synchronized String printedIdOf(RaceGroup race) {
+    String id = own.getOrDefault(RaceGroup.key(race.lead()), "");
+    return id.isEmpty() ? race.lead().shortId() : id;
   }
 
   /** Returns true if the caller is the first to ask for a race on rows, and so must print it. */
   public boolean tryClaim(RowRace race) {
-    return tryClaim(race.id());
+    return tryClaim(race.id(), "");
   }
 
-  private synchronized boolean tryClaim(String key) {
-    if (!own.add(key)) {
+  private synchronized boolean tryClaim(String key, String shortId) {
+    if (own.putIfAbsent(key, shortId) != null) {
       return false;
-    }
-    try {
-      if (directory != null) {
-        Files.createDirectories(directory);
-        Files.createFile(
-            directory.resolve(
-                "printed-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8))));
-      }
+    } else if (directory == null) {
       return true;
+    }
+    Path file =
+        directory.resolve(
+            "printed-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
+    try {
+      Files.createDirectories(directory);
+      Files.writeString(file, shortId, StandardOpenOption.CREATE_NEW);
+      return true;
+    } catch (FileAlreadyExistsException e) {
+      own.put(key, idIn(file));
+      return false;
     } catch (IOException e) {
-      return !(e instanceof FileAlreadyExistsException); // if in doubt, print it again
+      return true; // If in doubt, print it again.
+    }
+  }
+
+  private static String idIn(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      return "";
     }
   }
 }

@@ -159,6 +159,7 @@ public final class SessionFolder implements AutoCloseable {
         runs.add(AppendedFindings.addTo(JsonInput.read(findings), appended));
       }
     }
+    PrintedMarks.applyTo(runs, folder);
     Set<String> reported = new HashSet<>();
     runs.forEach(run -> run.findings().forEach(finding -> reported.add(finding.id())));
     captured.removeIf(finding -> reported.contains(finding.id()));

@@ -92,7 +92,8 @@ public final class FindingText {
 
   /** Returns a group without the lines above and below it, for the message of a failed test. */
   public static String withoutRules(RaceGroup group) {
-    return new FindingText(group.lead(), true).body(group.others());
+    RaceGroup shown = group.asPrinted();
+    return new FindingText(shown.lead(), true).body(shown.others());
   }
 
   /** Returns both accesses of a finding that was first printed without its earlier stack trace. */
@@ -223,6 +224,9 @@ public final class FindingText {
       line("Shared through: " + String.join(" -> ", context.sharedThrough()));
     } else if (context.holder() != null) {
       line("Held in: " + context.holder());
+    }
+    if (context.owner() != null) {
+      line("Part of: " + context.owner().description());
     }
     SharedObject object = context.object();
     if (context.jar() != null && context.origin() == Origin.DEPENDENCY) {

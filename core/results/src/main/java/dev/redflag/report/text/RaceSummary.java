@@ -32,9 +32,9 @@ public final class RaceSummary {
     StringBuilder out = new StringBuilder();
     int number = 0;
     for (RaceGroup group : StackClusters.unfolded(groups)) {
-      Finding lead = group.lead();
+      Finding lead = group.asPrinted().lead();
       List<String> tests = lead.context().tests();
-      String name = Printable.of(RaceGroup.subject(lead));
+      String name = Printable.of(group.name());
       int room = WIDTH - 8;
       out.append("  ").append(++number).append(". ");
       out.append(name.length() <= room ? name : "..." + name.substring(name.length() - room + 3))

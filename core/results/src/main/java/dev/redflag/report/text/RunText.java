@@ -2,6 +2,7 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext.Origin;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceGroup;
@@ -86,7 +87,8 @@ public record RunText(Run run, FailurePolicy policy) {
     int number = 0;
     for (RaceGroup group : StackClusters.unfolded(shown())) {
       Finding lead = group.lead();
-      String holder = lead.context().holder();
+      Owner owner = group.owner();
+      String holder = owner == null ? lead.context().holder() : owner.name();
       List<String> tests = lead.context().tests();
       String line =
           "  "
@@ -133,8 +135,7 @@ public record RunText(Run run, FailurePolicy policy) {
     StringBuilder out = new StringBuilder();
     for (List<RaceGroup> cluster : StackClusters.of(warnings)) {
       if (cluster.size() > 1) {
-        List<String> names =
-            cluster.stream().map(group -> RaceGroup.subject(group.lead())).toList();
+        List<String> names = cluster.stream().map(RaceGroup::name).toList();
         out.append(
                 "Redflag: the warnings on "
                     + names.size()

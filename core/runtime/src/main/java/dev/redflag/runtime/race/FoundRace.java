@@ -34,11 +34,9 @@ record FoundRace(
   Occurrence capture(AccessRecords.Earlier earlier) {
     Values.Seen seen =
         moment == null ? Values.Seen.NOTHING : Values.seen(holder, index, site, moment);
-    boolean isObject = kind == LocationKind.ARRAY || kind == LocationKind.OBJECT;
     return new Occurrence(
         t,
-        new Occurrence.Location(
-            kind, variable, index, isObject ? System.identityHashCode(holder) : 0),
+        new Occurrence.Location(kind, variable, index, System.identityHashCode(holder)),
         new AccessRecords.Current(t, Sites.site(site), write, seen),
         earlier,
         moment);

@@ -20,7 +20,7 @@ final class Occurrence implements RaceSink.Captured {
    * The location of a race.
    *
    * @param index of an array element; otherwise -1
-   * @param object identity hash of an array or a JDK object; otherwise 0
+   * @param object identity hash of the array or object; 0 if it is not known
    */
   record Location(LocationKind kind, String variable, int index, int object) {}
 

@@ -20,7 +20,7 @@ import java.util.List;
  * @param earlier the access that it races with
  * @param doubt a sentence that says why the two accesses may be ordered after all, by something
  *     that Redflag does not model exactly; null if there is no such cause
- * @param object identity hash of the array or JDK object; 0 if it is not known
+ * @param object identity hash of the array or object; 0 if it is not known
  * @param attribution the tests that caused the race
  * @param evidence what supports a prediction, deadlock or check-then-act; null for an observed race
  * @param sharedPath how the product shares the location; null unless the race is between twins

@@ -1,0 +1,167 @@
+package dev.redflag.agent.context;
+
+import dev.redflag.agent.context.ProgramCode.Code;
+import dev.redflag.agent.context.ProgramCode.Operand;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * What one method does with instance fields. A field stands for the array in it, too.
+ *
+ * @param changes the writes of fields and of their arrays
+ * @param dependences the pairs of fields of which one indexes the other, or goes into its value
+ * @param calls the calls of instance methods
+ */
+record FieldChanges(
+    List<Change> changes, List<Dependence> dependences, List<MethodInsnNode> calls) {
+  static final FieldChanges NONE = new FieldChanges(List.of(), List.of(), List.of());
+
+  /** How a write computes its value. */
+  enum Kind {
+    /** It is a constant or a new object. */
+    RESET,
+    /** It is a number that is computed from the old one. */
+    COUNT,
+    OTHER
+  }
+
+  /** A write of a field, or of an element of its array. */
+  record Change(FieldInsnNode field, Kind kind) {}
+
+  /** A field whose value or element depends on another field. */
+  record Dependence(FieldInsnNode field, FieldInsnNode on) {}
+
+  /** Analyzes a method. One that checks a field before it locks is initializing lazily. */
+  static FieldChanges of(Code code) {
+    FieldChanges found = new FieldChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    Set<String> readBeforeLock = new HashSet<>();
+    boolean hasLocked = false;
+    for (AbstractInsnNode insn : code.method().instructions) {
+      hasLocked |= insn.getOpcode() == Opcodes.MONITORENTER;
+      if (insn instanceof FieldInsnNode field
+          && insn.getOpcode() == Opcodes.GETFIELD
+          && !hasLocked) {
+        readBeforeLock.add(field.name);
+      } else if (insn instanceof FieldInsnNode field
+          && insn.getOpcode() == Opcodes.PUTFIELD
+          && hasLocked
+          && readBeforeLock.contains(field.name)) {
+        return NONE;
+      }
+      found.add(code, insn);
+    }
+    return found;
+  }
+
+  private void add(Code code, AbstractInsnNode insn) {
+    int opcode = insn.getOpcode();
+    if (insn instanceof FieldInsnNode field && opcode == Opcodes.PUTFIELD) {
+      addWrite(field, new Operand(code, insn, 0), field.desc.length() == 1);
+    } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
+      for (FieldInsnNode array : holdersOf(new Operand(code, insn, 2))) {
+        addWrite(array, new Operand(code, insn, 0), opcode != Opcodes.AASTORE);
+        addDependences(array, inputsOf(new Operand(code, insn, 1)));
+      }
+    } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
+      for (FieldInsnNode array : holdersOf(new Operand(code, insn, 1))) {
+        addDependences(array, inputsOf(new Operand(code, insn, 0)));
+      }
+    } else if (insn instanceof MethodInsnNode call) {
+      if (call.owner.equals("java/lang/System") && call.name.equals("arraycopy")) {
+        holdersOf(new Operand(code, insn, 2))
+            .forEach(array -> changes.add(new Change(array, Kind.OTHER)));
+      } else if (opcode != Opcodes.INVOKESTATIC && !call.name.equals("<init>")) {
+        calls.add(call);
+      }
+    }
+  }
+
+  private void addWrite(FieldInsnNode field, Operand value, boolean isNumber) {
+    Set<FieldInsnNode> inputs = inputsOf(value);
+    Kind kind = Kind.OTHER;
+    if (isNumber && inputs.stream().anyMatch(input -> input.name.equals(field.name))) {
+      kind = Kind.COUNT;
+    } else if (inputs.isEmpty() && producersOf(value).stream().allMatch(FieldChanges::isFresh)) {
+      kind = Kind.RESET;
+    }
+    changes.add(new Change(field, kind));
+    addDependences(field, inputs);
+  }
+
+  private void addDependences(FieldInsnNode field, Set<FieldInsnNode> inputs) {
+    inputs.forEach(input -> dependences.add(new Dependence(field, input)));
+  }
+
+  private static boolean isFresh(AbstractInsnNode producer) {
+    int opcode = producer.getOpcode();
+    return (opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.LDC)
+        || (opcode >= Opcodes.NEW && opcode <= Opcodes.ANEWARRAY)
+        || opcode == Opcodes.MULTIANEWARRAY;
+  }
+
+  private static Set<AbstractInsnNode> producersOf(Operand operand) {
+    return operand.code().sources().operand(operand.user(), operand.depth());
+  }
+
+  /** Returns the fields that hold an array, or an array of which it is an element. */
+  private static List<FieldInsnNode> holdersOf(Operand array) {
+    List<FieldInsnNode> holders = new ArrayList<>();
+    for (AbstractInsnNode producer : producersOf(array)) {
+      AbstractInsnNode source = producer;
+      for (int depth = 0; source != null && source.getOpcode() == Opcodes.AALOAD; depth++) {
+        source = depth < 3 ? array.code().sources().onlyProducer(source, 1) : null;
+      }
+      if (source instanceof FieldInsnNode field && field.getOpcode() == Opcodes.GETFIELD) {
+        holders.add(field);
+      }
+    }
+    return holders;
+  }
+
+  /** Returns the fields from which the method computes an operand. */
+  private static Set<FieldInsnNode> inputsOf(Operand operand) {
+    Set<FieldInsnNode> inputs = new LinkedHashSet<>();
+    Set<AbstractInsnNode> seen = new HashSet<>(producersOf(operand));
+    List<AbstractInsnNode> open = new ArrayList<>(seen);
+    while (!open.isEmpty()) {
+      AbstractInsnNode producer = open.remove(open.size() - 1);
+      if (producer instanceof FieldInsnNode field && field.getOpcode() == Opcodes.GETFIELD) {
+        inputs.add(field);
+      }
+      for (int depth = 0; depth < operandsOf(producer); depth++) {
+        for (AbstractInsnNode next : operand.code().sources().operand(producer, depth)) {
+          if (seen.add(next)) {
+            open.add(next);
+          }
+        }
+      }
+    }
+    return inputs;
+  }
+
+  /** Returns how many operands go into the result of an instruction. */
+  private static int operandsOf(AbstractInsnNode insn) {
+    int opcode = insn.getOpcode();
+    if ((opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD)
+        || (opcode >= Opcodes.IADD && opcode <= Opcodes.DREM)
+        || (opcode >= Opcodes.ISHL && opcode <= Opcodes.LXOR)) {
+      return 2;
+    } else if ((opcode >= Opcodes.INEG && opcode <= Opcodes.DNEG)
+        || (opcode >= Opcodes.I2L && opcode <= Opcodes.I2S)
+        || (opcode >= Opcodes.NEWARRAY && opcode <= Opcodes.ARRAYLENGTH)
+        || opcode == Opcodes.CHECKCAST
+        || opcode == Opcodes.GETFIELD) {
+      return 1;
+    } else if (insn instanceof MethodInsnNode) {
+      return ProgramCode.passedOperands(insn) + (opcode == Opcodes.INVOKESTATIC ? 0 : 1);
+    }
+    return 0;
+  }
+}
