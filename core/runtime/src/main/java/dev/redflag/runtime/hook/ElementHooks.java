@@ -14,6 +14,7 @@ import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.SiteHeat;
 import dev.redflag.runtime.thread.CheckedElements;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.RacedRanges;
@@ -133,7 +134,7 @@ public final class ElementHooks {
         && array != null
         && !(AccessChecks.EPOCHS && LoneThread.skips(t, array))
         && !(AccessChecks.skipsRepetitions()
-            && CheckedRanges.contains(t, array, index, write, HotSites.isHot(site)));
+            && CheckedRanges.contains(t, array, index, write, SiteHeat.get(site)));
   }
 
   @ForceInline

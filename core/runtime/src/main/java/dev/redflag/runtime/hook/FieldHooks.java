@@ -57,13 +57,11 @@ public final class FieldHooks {
   /** Checks a read of a field whose shadow words the caller has loaded. */
   @ForceInline
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
-    if (EPOCHS) {
-      // Shared reads are tested out of line, because a larger test slows the program down more.
-      if (!t.skips(written, read) && !t.isPresent(read) && !t.isPresent(written)) {
-        sharedOrFirstRead(target, SiteBindings.slot(site), read, t, site);
-      }
-    } else if (ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
-      firstRead(target, SiteBindings.slot(site), t, site);
+    // Shared reads are tested out of line, because a larger test slows the program down more.
+    if (EPOCHS
+        ? !t.skips(written, read) && !t.isPresent(read) && !t.isPresent(written)
+        : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
+      sharedOrFirstRead(target, SiteBindings.slot(site), read, t, site);
     }
   }
 
@@ -164,23 +162,14 @@ public final class FieldHooks {
     }
   }
 
+  /** Checks a read that only a shared read word could still show to be redundant. */
   @DontInline
   private static void sharedOrFirstRead(
       Object target, long slot, long read, ThreadState t, int site) {
-    if (!t.hasReadShared(read) && !tryStore(t, target, slot, site, false)) {
-      firstRead(target, slot, t, site);
+    if (!(EPOCHS && t.hasReadShared(read))
+        && (slot <= 0 || !tryComplete(t, target, slot, site, false))) {
+      checkRead(target, t, site);
     }
-  }
-
-  /** A shortcut to the rules for hot sites, which {@link #tryComplete} would reach too. */
-  @ForceInline
-  private static boolean tryStore(
-      ThreadState t, Object target, long slot, int site, boolean write) {
-    return HotSites.ON
-        && Passes.has(t, site)
-        && slot > 0
-        && !t.isAlone()
-        && FAST_PATH.tryStoreField(t, target, slot, site, write);
   }
 
   /** Checks a read that is not redundant. The slot is a constant in the caller's compiled code. */
@@ -194,14 +183,6 @@ public final class FieldHooks {
   /** Checks a write that is not redundant. */
   @DontInline
   private static void firstWrite(Object target, long slot, ThreadState t, int site, Moment moment) {
-    if (!tryStore(t, target, slot, site, true)) {
-      unstoredWrite(target, slot, t, site, moment);
-    }
-  }
-
-  @DontInline
-  private static void unstoredWrite(
-      Object target, long slot, ThreadState t, int site, Moment moment) {
     if (slot <= 0 || !tryComplete(t, target, slot, site, true)) {
       checkWrite(target, t, site, moment);
     }
@@ -212,6 +193,9 @@ public final class FieldHooks {
       ThreadState t, Object target, long slot, int site, boolean write) {
     if (!WORDS) {
       return FAST_PATH.isRedundantField(t, target, slot, write);
+    }
+    if (HotSites.ON && Passes.has(t, site) && !t.isAlone()) {
+      return FAST_PATH.tryStoreField(t, target, slot, site, write);
     }
     return AccessChecks.trySkip(t, target, slot)
         || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);

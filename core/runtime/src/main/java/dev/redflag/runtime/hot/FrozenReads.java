@@ -44,8 +44,7 @@ public final class FrozenReads {
   private FrozenReads() {}
 
   /**
-   * Records a read of a frozen location at a hot site. The thread's own entry proves that it is
-   * ordered after the last write, because the write word does not change during a freeze.
+   * Records a read of a frozen location at a hot site.
    *
    * @return false if the exact rules must record the read
    */
@@ -56,15 +55,12 @@ public final class FrozenReads {
     if (ticket >= plane.length) {
       return false;
     }
-    long last = plane[ticket];
-    boolean isOwn = last != Epoch.NONE && Epoch.thread(last) == t.number;
-    boolean isOrdered = isOwn || (w != Epoch.LOCKED && t.knows(w));
-    if (!isOrdered || t.isPresent(last) || !Passes.trySkipTrace(t, site)) {
+    boolean isOrdered = w != Epoch.LOCKED && t.knows(w);
+    if (!isOrdered || t.isPresent(plane[ticket]) || !Passes.trySkipTrace(t, site)) {
       return false;
     }
     t.epochUsed = true;
-    plane[ticket] = Epoch.at(t.epoch, site);
-    Reference.reachabilityFence(base);
+    store(t, base, ticket, site);
     HotCounts.FROZEN_READS.add();
     return true;
   }
@@ -88,13 +84,19 @@ public final class FrozenReads {
 
   @DontInline
   private static void enter(ThreadState t, Object base, int ticket, int site) {
-    if (ticket < t.frozenReads.length || ReaderPlanes.tryExtend(t, ticket)) {
-      long[] plane = t.frozenReads;
-      if (!t.isPresent(plane[ticket])) {
-        plane[ticket] = Epoch.at(t.epoch, site);
-      }
+    boolean hasRoom = ticket < t.frozenReads.length || ReaderPlanes.tryExtend(t, ticket);
+    if (hasRoom && !t.isPresent(t.frozenReads[ticket])) {
+      store(t, base, ticket, site);
     }
-    Reference.reachabilityFence(base);
+  }
+
+  @ForceInline
+  private static void store(ThreadState t, Object base, int ticket, int site) {
+    try {
+      t.frozenReads[ticket] = Epoch.at(t.epoch, site);
+    } finally {
+      Reference.reachabilityFence(base); // Until then, the ticket cannot pass to another location.
+    }
   }
 
   @DontInline

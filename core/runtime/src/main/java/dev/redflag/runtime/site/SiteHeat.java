@@ -5,7 +5,10 @@ import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Stable;
 import org.jspecify.annotations.NullMarked;
 
-/** One number per site, for the rules for hot sites. It is 0 when the site is registered. */
+/**
+ * One number per site, for the rules for hot sites. It is 0 at first, and negative while the site
+ * is hot.
+ */
 @NullMarked
 public final class SiteHeat {
   /** Each page is an {@code int[]}. As an {@code int[][]}, its elements would be stable too. */

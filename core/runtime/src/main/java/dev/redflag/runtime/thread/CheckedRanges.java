@@ -72,15 +72,18 @@ public final class CheckedRanges {
 
   private CheckedRanges() {}
 
-  /** Returns whether an access to an element repeats one of the thread's current epoch. */
+  /**
+   * Returns whether an access to an element repeats one of the thread's current epoch.
+   *
+   * @param heat negative if the site is hot
+   */
   @ForceInline
-  public static boolean contains(
-      ThreadState t, Object array, int index, boolean write, boolean isHot) {
+  public static boolean contains(ThreadState t, Object array, int index, boolean write, int heat) {
     int hash = Memory.peekHash(array);
     long[] table = t.checkedRanges;
     long entry = entry(hash, write);
     // The table is never null, but the test shows the JIT compiler that the loads are in the heap.
-    if (table == null || !matches(Memory.U.getLong(table, entry) ^ key(t, hash), isHot)) {
+    if (table == null || mismatch(Memory.U.getLong(table, entry) ^ key(t, hash), heat) != 0) {
       return false;
     }
     long range = Memory.U.getLong(table, entry + Long.BYTES);
@@ -90,14 +93,15 @@ public final class CheckedRanges {
   /** Returns whether accesses from {@code from} to before {@code to} are all repetitions. */
   @ForceInline
   public static boolean contains(
-      ThreadState t, Object array, int from, int to, boolean write, boolean isHot) {
-    long range = range(t, Memory.peekHash(array), write, isHot);
+      ThreadState t, Object array, int from, int to, boolean write, int heat) {
+    long range = range(t, Memory.peekHash(array), write, heat);
     return from >= start(range) && to <= end(range);
   }
 
+  /** Ignores the bit {@link #COARSE} at a hot site. A branch would enlarge every inlined check. */
   @ForceInline
-  private static boolean matches(long keyDifference, boolean isHot) {
-    return keyDifference == 0 || (keyDifference == COARSE && isHot);
+  private static long mismatch(long keyDifference, int heat) {
+    return keyDifference & ~(heat & COARSE);
   }
 
   /** Replaces the range of an object by one that the thread has just recorded coarsely. */
@@ -146,7 +150,7 @@ public final class CheckedRanges {
     if (index < 0 || index >= shadow.length() || shadow.hasRaced) {
       return;
     }
-    long known = range(t, shadow.hash(), write, false);
+    long known = range(t, shadow.hash(), write, 0);
     int from = rules.unitStart(shadow, index);
     int to = rules.unitEnd(shadow, index);
     int steps = 0;
@@ -203,7 +207,7 @@ public final class CheckedRanges {
 
   /** Joins a range with the known one if they touch, and otherwise keeps the longer one. */
   private static void merge(ThreadState t, int hash, int from, int to, boolean write) {
-    long known = range(t, hash, write, false);
+    long known = range(t, hash, write, 0);
     boolean touches = from <= end(known) && start(known) <= to;
     int start = touches ? Math.min(from, start(known)) : from;
     long length = (touches ? Math.max(to, end(known)) : to) - (long) start;
@@ -231,9 +235,9 @@ public final class CheckedRanges {
   }
 
   @ForceInline
-  private static long range(ThreadState t, int hash, boolean write, boolean isHot) {
+  private static long range(ThreadState t, int hash, boolean write, int heat) {
     long entry = entry(hash, write);
-    return matches(Memory.U.getLong(t.checkedRanges, entry) ^ key(t, hash), isHot)
+    return mismatch(Memory.U.getLong(t.checkedRanges, entry) ^ key(t, hash), heat) == 0
         ? Memory.U.getLong(t.checkedRanges, entry + Long.BYTES)
         : 0;
   }
