@@ -1,6 +1,7 @@
 package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.redflag.testkit.jvm.Findings;
@@ -8,6 +9,7 @@ import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
+import dev.redflag.testkit.jvm.TestClassPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -83,6 +86,22 @@ class HotSitesIT {
       assertThat(exact.get(name).confidence()).as(name).isEqualTo("proved");
       assertThat(hot.get(name).id()).as(name).isEqualTo(exact.get(name).id());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"90000, 1, proved", "110000, 1, suspected", "110000, 2, proved"})
+  void aSiteOfTheProjectIsHotOnlyInTheTestThatHeatedIt(
+      String executions, String tests, String confidence) throws IOException {
+    Path json = Files.createTempDirectory(directory, "run").resolve("findings.json");
+
+    ForkedJvm.of(Jdk.running())
+        .agent(ForkedJvm.agentJar(), "json=" + json)
+        .classPath(TestClassPath.withJunit())
+        .run("programs.HotTests", executions, tests);
+
+    assertThat(Findings.read(json).findings())
+        .extracting(Findings.Finding::variable, Findings.Finding::confidence)
+        .containsExactly(tuple("int[]", confidence));
   }
 
   static Stream<Arguments> jvms() {
