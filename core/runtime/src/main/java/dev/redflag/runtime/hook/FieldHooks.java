@@ -194,7 +194,7 @@ public final class FieldHooks {
     if (!WORDS) {
       return FAST_PATH.isRedundantField(t, target, slot, write);
     }
-    if (HotSites.ON && Passes.has(t, site) && !t.isAlone()) {
+    if (HotSites.ON && Passes.has(t, site) && LoneThread.isFarOff(t)) {
       return FAST_PATH.tryStoreField(t, target, slot, site, write);
     }
     return AccessChecks.trySkip(t, target, slot)
