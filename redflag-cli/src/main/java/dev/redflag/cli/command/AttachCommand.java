@@ -70,6 +70,24 @@ final class AttachCommand extends Subcommand {
 
   private static final String FOR = "60s";
 
+  /** The options whose general description names a default or a detector that does not apply. */
+  private static final Map<Option, List<String>> OWN_DESCRIPTIONS =
+      Map.of(
+          Option.DETECTOR,
+          List.of(
+              "datacollider, or racechaser with --pair.", "Default: " + DataColliderDetector.NAME),
+          Option.FOR,
+          List.of("How long detection runs.", "Default: " + FOR),
+          Option.PAIR,
+          List.of(
+              "For racechaser: the two accesses to test, from the Pair: line of a finding. Separate"
+                  + " several pairs with ;.",
+              "Default: none"),
+          Option.BUDGET,
+          List.of("The share of the run time that detection may use.", "Default: 5%%"),
+          Option.SEED,
+          List.of("The random seed.", "Default: random"));
+
   @Mixin private SuppressionOptions suppressions;
 
   @Parameters(index = "0", paramLabel = "PID", description = "The JVM's process id.")
@@ -80,15 +98,12 @@ final class AttachCommand extends Subcommand {
     CommandLine line = new CommandLine(new AttachCommand());
     for (Option option : OPTIONS) {
       OptionSpec made = RunCommand.option(option);
+      List<String> own = OWN_DESCRIPTIONS.get(option);
       line.getCommandSpec()
           .addOption(
-              option != Option.DETECTOR
+              own == null
                   ? made
-                  : made.toBuilder()
-                      .description(
-                          "datacollider, or racechaser with --pair.",
-                          "Default: " + DataColliderDetector.NAME)
-                      .build());
+                  : made.toBuilder().description(own.toArray(String[]::new)).build());
     }
     return line;
   }

@@ -57,7 +57,9 @@ final class RunHelp {
         racechaser    Tests one --pair of accesses within a time budget.
         datacollider  Samples accesses within a time budget.
         caper         Narrows down the --pairs that may race; reports no races itself.
-      For comparison: djit, basicvc, goldilocks, eraser, alias, empty, litehb, fullhb.
+        eraser        Checks that locks are used consistently; has false positives.
+        litehb        Checks one --pair by happens-before; so does fullhb.
+      For comparison: djit, basicvc, goldilocks, alias, empty.
 
       A java command gets the -javaagent flag directly. Any other command gets it
       through JAVA_TOOL_OPTIONS.

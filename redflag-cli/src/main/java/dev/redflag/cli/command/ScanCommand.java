@@ -64,7 +64,8 @@ final class ScanCommand extends Subcommand {
   @Option(
       names = {"--report", "--out"},
       paramLabel = "DIR",
-      description = "Write an HTML report (index.html), SARIF and JSON to this directory.")
+      description =
+          "Write an HTML report (index.html), SARIF, JSON and JUnit XML to this directory.")
   private @Nullable Path report;
 
   @Option(

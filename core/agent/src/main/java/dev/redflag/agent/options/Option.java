@@ -383,7 +383,7 @@ public enum Option {
       Type.NAME,
       Place.BOTH,
       "on; off for a plain -javaagent",
-      "Keep instrumented classes on disk, so that later runs start faster: on or off."),
+      "Keep instrumented classes on disk: on or off. This mainly shortens the start under datacollider."),
   CACHE_DIR(
       "cache-dir",
       Type.FOLDER,
