@@ -26,7 +26,8 @@ public final class CheckedRanges {
    *   range:  | length (32)           | first element (32)       |
    *
    * A release changes the epoch, which invalidates all entries at once. The key of a range that a
-   * coarse history covers also has the bit COARSE, and that range counts only at hot sites.
+   * coarse history covers also has the bit COARSE, and that range counts only at hot sites. Their
+   * negative heat masks the bit, because a branch would enlarge every inlined check.
    */
   private static final int SLOT_BITS = 9;
   private static final int EPOCH_BITS = Epoch.SITE_SHIFT;
@@ -83,7 +84,8 @@ public final class CheckedRanges {
     long[] table = t.checkedRanges;
     long entry = entry(hash, write);
     // The table is never null, but the test shows the JIT compiler that the loads are in the heap.
-    if (table == null || mismatch(Memory.U.getLong(table, entry) ^ key(t, hash), heat) != 0) {
+    if (table == null
+        || ((Memory.U.getLong(table, entry) ^ key(t, hash)) & ~(heat & COARSE)) != 0) {
       return false;
     }
     long range = Memory.U.getLong(table, entry + Long.BYTES);
@@ -96,12 +98,6 @@ public final class CheckedRanges {
       ThreadState t, Object array, int from, int to, boolean write, int heat) {
     long range = range(t, Memory.peekHash(array), write, heat);
     return from >= start(range) && to <= end(range);
-  }
-
-  /** Ignores the bit {@link #COARSE} at a hot site. A branch would enlarge every inlined check. */
-  @ForceInline
-  private static long mismatch(long keyDifference, int heat) {
-    return keyDifference & ~(heat & COARSE);
   }
 
   /** Replaces the range of an object by one that the thread has just recorded coarsely. */
@@ -237,7 +233,7 @@ public final class CheckedRanges {
   @ForceInline
   private static long range(ThreadState t, int hash, boolean write, int heat) {
     long entry = entry(hash, write);
-    return mismatch(Memory.U.getLong(t.checkedRanges, entry) ^ key(t, hash), heat) == 0
+    return ((Memory.U.getLong(t.checkedRanges, entry) ^ key(t, hash)) & ~(heat & COARSE)) == 0
         ? Memory.U.getLong(t.checkedRanges, entry + Long.BYTES)
         : 0;
   }
