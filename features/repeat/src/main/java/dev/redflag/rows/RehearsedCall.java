@@ -23,6 +23,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,7 @@ final class RehearsedCall implements Execution.Subject {
    * @param changedHolders the objects and classes of the project whose fields it has changed
    * @param usedKeys the tables whose next keys it has used up
    * @param dependsOnCache whether a later execution has used what an earlier one kept in memory
+   * @param unrestored the kinds of objects that it has changed for good
    * @param damage what shows that it may not have been undone, as a clause
    */
   record Result(
@@ -75,6 +78,7 @@ final class RehearsedCall implements Execution.Subject {
       List<Object> changedHolders,
       List<String> usedKeys,
       boolean dependsOnCache,
+      Set<String> unrestored,
       @Nullable String damage) {}
 
   /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
@@ -84,7 +88,7 @@ final class RehearsedCall implements Execution.Subject {
     } catch (RuntimeException | LinkageError e) {
       String reason = "its preparation " + CallOutcome.of(e).text();
       return new Result(
-          Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), false, null);
+          Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), false, Set.of(), null);
     }
     Optional<ProgramState> before = Hidden.get(() -> Optional.of(call.state()), Optional.empty());
     Hidden.run(() -> memory.addRoot(call.target()));
@@ -103,6 +107,11 @@ final class RehearsedCall implements Execution.Subject {
     } else if (result.extent() == Rehearsal.Extent.WITHOUT_CHECK && result.inserted().isEmpty()) {
       Hidden.run(memory::undoNumbers); // An update without a query may write a cached number.
     }
+    Hidden.run(memory::undoCounters);
+    Set<String> unrestored = Hidden.get(memory::unrestored, new TreeSet<>());
+    if (loan.hasStaleCache()) {
+      unrestored.add("a cache");
+    }
     String stopReason = loan.stopReason();
     boolean usesSequences = setting.gate.hasUsedSequence();
     return new Result(
@@ -115,6 +124,7 @@ final class RehearsedCall implements Execution.Subject {
             .map(Map.Entry::getKey)
             .toList(),
         loan.dependsOnCache(),
+        unrestored,
         loan.damage());
   }
 
@@ -159,8 +169,22 @@ final class RehearsedCall implements Execution.Subject {
   }
 
   @Override
-  public void undoMemory() {
-    memory.undoExecution();
+  public @Nullable Supplier<CallOutcome> undoMemory() {
+    Runnable eviction = memory.undoExecution();
+    if (eviction == null) {
+      return null;
+    }
+    Supplier<CallOutcome> call =
+        () -> {
+          try {
+            eviction.run();
+            return new CallOutcome(true, "");
+          } catch (RuntimeException | LinkageError e) {
+            return CallOutcome.of(e);
+          }
+        };
+    // The tasks that a listener starts are refused, and what it changes in memory is dropped.
+    return Hidden.call(() -> setting.threads.enlist(group, memory.changesOfEviction(), test, call));
   }
 
   /** A write at the commit of the method's own transaction has no frame of main code. */

@@ -50,6 +50,9 @@ final class Rehearser implements RowEvents, Rehearsing {
   final Attempts attempts = new Attempts();
   private final Set<String> excluded = ConcurrentHashMap.newKeySet();
 
+  /** The methods that a warning has named for an object that they have changed. */
+  private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
+
   /** Held during a rehearsal. Callers have the hooks off, so that it orders no threads. */
   private final ReentrantLock turn = new ReentrantLock();
 
@@ -270,6 +273,13 @@ final class Rehearser implements RowEvents, Rehearsing {
           ("%s keeps rows in a cache that Redflag does not know. The own call of %s may start from a rehearsed value,"
                   + " and commit it. If that matters, exclude the test with not-repeated.")
               .formatted(method, chosen.test.name()));
+    }
+    if (!result.unrestored().isEmpty() && unrestored.add(method)) {
+      RunNotices.add(
+          Notice.Kind.WARNING,
+          ("the rehearsal of %s has changed an object that Redflag cannot restore (%s). The program may commit its values later."
+                  + " If that matters, exclude %s with not-repeated.")
+              .formatted(method, String.join(", ", result.unrestored()), chosen.test.name()));
     }
     if (result.damage() != null) {
       hasDoneDamage = true;

@@ -3,6 +3,7 @@ package dev.redflag.rows.instrument;
 import dev.redflag.instrument.pipeline.MethodCode;
 import dev.redflag.instrument.pipeline.MethodHooks;
 import dev.redflag.instrument.pipeline.ReceivedClass;
+import dev.redflag.rows.memory.RehearsedMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,13 @@ public final class MemoryWeaver {
       Pattern.compile(
           "java/util/(concurrent/)?[\\w$]*(Collection|List|Set|Map|Vector|Stack|Hashtable|KeySetView)"
               + "|java/util/concurrent/atomic/Atomic(Boolean|Integer|Long|Reference)"
+              + "|java/util/concurrent/atomic/((Long|Double)(Adder|Accumulator)|Atomic(Integer|Long|Reference)Array)"
               + "|java/lang/Iterable|.*(Queue|Deque)");
+
+  /** The types of libraries that keep data in memory, as far as their names show it. */
+  private static final Pattern LIBRARY_CONTAINER =
+      Pattern.compile(
+          "(?!java/).*(Collection|List|Set|Map|Multiset|Multimap|Table|Bag|Cache|Counter|/(Atomic|Mutable)\\w+)");
 
   /** The methods of the JDK and of Kotlin that change a collection among their arguments. */
   private static final Pattern CHANGES_ARGUMENT =
@@ -123,6 +130,8 @@ public final class MemoryWeaver {
                     || (Type.getArgumentCount(call.desc) > 1 && !call.desc.contains("/Class;")));
         if (loads || CACHE_STORE.matcher(call.name).matches()) {
           weaveCacheCall(code, call);
+        } else {
+          weaveLibraryCall(call);
         }
       } else if (insn instanceof MethodInsnNode call) {
         weaveCall(call);
@@ -175,9 +184,21 @@ public final class MemoryWeaver {
             && !call.name.matches("wait|notify(All)?|getClass");
     if (isOnContainer) {
       operands.add(0, Type.getObjectType(call.owner));
+    } else if ((call.getOpcode() == Opcodes.INVOKEVIRTUAL
+            || call.getOpcode() == Opcodes.INVOKEINTERFACE)
+        && LIBRARY_CONTAINER.matcher(call.owner).matches()) {
+      weaveLibraryCall(call);
+      return;
     }
     weaveOperands(
         call, operands.toArray(new Type[0]), isOnContainer ? call.name : ofArguments, ofArguments);
+  }
+
+  private void weaveLibraryCall(MethodInsnNode call) {
+    List<Type> operands = new ArrayList<>(List.of(Type.getArgumentTypes(call.desc)));
+    operands.add(0, Type.getObjectType(call.owner));
+    weaveOperands(
+        call, operands.toArray(new Type[0]), RehearsedMemory.OF_LIBRARY + call.name, "get");
   }
 
   /** Lets the agent replace each container among the operands, given how each one is used. */
@@ -187,7 +208,9 @@ public final class MemoryWeaver {
     int local = code.firstOperand();
     for (int i = 0; i < operands.length; i++) {
       Type type = operands[i];
-      if (type.getSort() == Type.OBJECT && CONTAINER.matcher(type.getInternalName()).matches()) {
+      if ((i == 0 && ofFirst.startsWith(RehearsedMemory.OF_LIBRARY))
+          || (type.getSort() == Type.OBJECT
+              && CONTAINER.matcher(type.getInternalName()).matches())) {
         hooks.add(new VarInsnNode(Opcodes.ALOAD, local));
         hooks.add(new LdcInsnNode(i == 0 ? ofFirst : ofOthers));
         hooks.add(hasThis ? new VarInsnNode(Opcodes.ALOAD, 0) : new InsnNode(Opcodes.ACONST_NULL));
@@ -196,7 +219,7 @@ public final class MemoryWeaver {
           hooks.add(new TypeInsnNode(Opcodes.CHECKCAST, type.getInternalName()));
           hooks.add(new VarInsnNode(Opcodes.ASTORE, local));
         } else {
-          hooks.add(new InsnNode(Opcodes.POP)); // A library's queue has no copy.
+          hooks.add(new InsnNode(Opcodes.POP)); // A library's container has no copy.
         }
       }
       local += type.getSize();

@@ -40,8 +40,13 @@ public final class Execution {
     /** Returns a call with its own arguments. Another thread makes it. */
     Supplier<CallOutcome> newCall();
 
-    /** Undoes what the latest two calls have left in the program's memory. */
-    default void undoMemory() {}
+    /**
+     * Undoes what the latest two calls have left in the program's memory, and returns the call that
+     * evicts what they have cached, if they have.
+     */
+    default @Nullable Supplier<CallOutcome> undoMemory() {
+      return null;
+    }
 
     /** Returns the innermost stack frame of main code in the current thread. */
     String location();
@@ -92,11 +97,16 @@ public final class Execution {
   private final List<ResultSet> cursors = new ArrayList<>();
 
   private Execution(Loan loan, Subject subject, int pauseAt) {
+    this(loan, subject, pauseAt, subject::newCall);
+  }
+
+  private Execution(
+      Loan loan, Subject subject, int pauseAt, Supplier<Supplier<CallOutcome>> calls) {
     this.loan = loan;
     this.subject = subject;
     this.schedule = new CallSchedule(loan, subject.hasTimeLimits());
-    this.first = new Caller(1, this, pauseAt, subject.newCall());
-    this.second = new Caller(2, this, NEVER, subject.newCall());
+    this.first = new Caller(1, this, pauseAt, calls.get());
+    this.second = new Caller(2, this, NEVER, calls.get());
   }
 
   /**
@@ -136,10 +146,32 @@ public final class Execution {
         }
         awaitEnd(caller);
       }
-      subject.undoMemory();
+      Supplier<CallOutcome> eviction = subject.undoMemory();
+      if (eviction != null) {
+        new Execution(loan, subject, NEVER, () -> eviction).evict();
+      }
     }
     boolean isCorrected = loan.rollBack();
     return !isCorrected || afterBoth.isEmpty();
+  }
+
+  /**
+   * Makes only the first call, which evicts. What a cache's writer or listener writes is thus
+   * rolled back, and it is refused if the rehearsal was stopped.
+   */
+  private void evict() throws SQLException {
+    first.thread.start();
+    try {
+      while (!first.hasEnded) {
+        give(first, null);
+      }
+    } finally {
+      awaitEnd(first);
+    }
+    if (!first.outcome.succeeded()) {
+      loan.hasStaleCache = true;
+      loan.stop("a cache could not be evicted: the eviction " + first.outcome.text());
+    }
   }
 
   /** Returns true if the tables are worth reading. */

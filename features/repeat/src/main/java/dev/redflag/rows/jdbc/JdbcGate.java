@@ -102,6 +102,9 @@ public final class JdbcGate {
   private List<Connection> connectionsOfTest() {
     return program.transactions.ofCurrentThread().stream()
         .filter(ProgramStatements::isInTransaction)
+        .filter(
+            connection ->
+                !Boolean.TRUE.equals(Hidden.call(() -> ProgramStatements.isIdle(connection))))
         .toList();
   }
 

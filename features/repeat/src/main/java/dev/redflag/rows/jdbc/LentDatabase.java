@@ -222,7 +222,7 @@ final class LentDatabase {
         closeQuietly(statement);
       }
       undo();
-      List<String> found = tables.readChanged();
+      List<String> found = readChangedTables();
       if (!found.isEmpty()) {
         changed = found;
         damage = Objects.requireNonNullElse(damage, "its tables are not as before");
@@ -235,6 +235,20 @@ final class LentDatabase {
       if (cause != null && !changed.isEmpty()) {
         damage = cause + " (" + String.join(", ", changed) + ")";
       }
+    }
+  }
+
+  /** A query locks its table against a change of the schema, until its savepoint is rolled back. */
+  private List<String> readChangedTables() throws SQLException {
+    if (ownsTransaction || damage != null || !(dialect.abortsAfterError() || dialect.isInnoDb())) {
+      return tables.readChanged();
+    }
+    Savepoint before = savepoints.set();
+    try {
+      return tables.readChanged();
+    } finally {
+      savepoints.rollBackTo(before);
+      savepoints.release(before);
     }
   }
 

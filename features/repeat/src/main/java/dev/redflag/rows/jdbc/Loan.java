@@ -38,6 +38,7 @@ public final class Loan {
 
   volatile boolean hasUsedSequence;
   volatile boolean dependsOnCache;
+  volatile boolean hasStaleCache;
 
   /**
    * Creates a loan without a connection.
@@ -79,7 +80,9 @@ public final class Loan {
     check();
     Source known = sources.get(kept);
     LentDatabase.Origin origin =
-        isProgramIdle.getAsBoolean() ? LentDatabase.Origin.IDLE : LentDatabase.Origin.BORROWED;
+        (isProgramIdle.getAsBoolean() || (known == null && ProgramStatements.isIdle(kept)))
+            ? LentDatabase.Origin.IDLE
+            : LentDatabase.Origin.BORROWED;
     return known == null ? add(kept, kept, origin) : known;
   }
 
@@ -188,6 +191,11 @@ public final class Loan {
   /** Returns true if a call has taken rows from memory that an earlier execution had read. */
   public boolean dependsOnCache() {
     return dependsOnCache;
+  }
+
+  /** Returns true if an eviction has failed, so that a cache may keep a rehearsed value. */
+  public boolean hasStaleCache() {
+    return hasStaleCache;
   }
 
   /** Throws if the rehearsal was stopped or has ended. */

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ final class ProgramStatements {
 
   private static final Pattern OTHER_WRITE =
       Sql.keywords("^\\W*(call|exec|insert|update|delete|merge|with|copy|load|truncate)");
+
+  private static final Set<String> OWN_QUERIES = Set.of("isValid", "getTransactionIsolation");
+  private static final int DRIVER_FRAMES = 30;
 
   final OpenTransactions transactions = new OpenTransactions();
 
@@ -131,7 +135,8 @@ final class ProgramStatements {
   }
 
   private void noteUse(Connection connection) throws SQLException {
-    if (Boolean.TRUE.equals(Hidden.reveal(() -> isInTransaction(connection)))) {
+    if (Boolean.TRUE.equals(Hidden.reveal(() -> isInTransaction(connection)))
+        && (transactions.contains(connection) || !isDriversOwnQuery())) {
       transactions.add(connection);
     }
   }
@@ -140,6 +145,31 @@ final class ProgramStatements {
     try {
       return !connection.isClosed() && !connection.getAutoCommit();
     } catch (SQLException | RuntimeException e) {
+      return false;
+    }
+  }
+
+  /** A pool checks a connection with such queries, and a driver starts no transaction for them. */
+  private static boolean isDriversOwnQuery() {
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(
+            frames ->
+                frames
+                    .limit(DRIVER_FRAMES)
+                    .anyMatch(
+                        frame ->
+                            Connection.class.isAssignableFrom(frame.getDeclaringClass())
+                                && OWN_QUERIES.contains(frame.getMethodName())));
+  }
+
+  /** Returns true if the driver knows that a connection has no transaction on the server. */
+  static boolean isIdle(Connection connection) {
+    try {
+      // Only the driver of PostgreSQL shows this.
+      Object driver = connection.unwrap(Connection.class);
+      return Reflective.declared(driver.getClass(), "getTransactionState", 0) != null
+          && String.valueOf(Reflective.call(driver, "getTransactionState")).equals("IDLE");
+    } catch (SQLException | RuntimeException | AbstractMethodError e) {
       return false;
     }
   }

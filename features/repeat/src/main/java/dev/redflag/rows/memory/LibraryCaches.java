@@ -1,12 +1,13 @@
 package dev.redflag.rows.memory;
 
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.rows.call.Proxies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The entries of libraries' caches that rehearsed calls have used. Safe for several threads. */
 final class LibraryCaches {
@@ -28,12 +29,30 @@ final class LibraryCaches {
     }
   }
 
-  /** Evicts all entries. The hooks are on, because other threads use these caches too. */
-  void evict() {
-    for (Entry entry = Hidden.call(entries::poll);
-        entry != null;
-        entry = Hidden.call(entries::poll)) {
-      evict(entry.cache, entry.key);
+  /**
+   * Forgets all entries, and returns what evicts them, or null if there are none. The hooks are
+   * off. They must be on during the eviction, because other threads use these caches too.
+   */
+  @Nullable Runnable takeEviction() {
+    List<Entry> taken = new ArrayList<>();
+    for (Entry entry = entries.poll(); entry != null; entry = entries.poll()) {
+      taken.add(entry);
+    }
+    return taken.isEmpty() ? null : () -> evictAll(taken);
+  }
+
+  /** One failure must not leave the other rehearsed values in their caches. */
+  private static void evictAll(List<Entry> taken) {
+    RuntimeException failure = null;
+    for (Entry entry : taken) {
+      try {
+        evict(entry.cache, entry.key);
+      } catch (RuntimeException e) {
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
     }
   }
 

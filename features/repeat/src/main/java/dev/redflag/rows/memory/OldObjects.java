@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,12 +32,20 @@ final class OldObjects {
   /** By object, whether it is data that a collection holds. A class stands for its statics. */
   private final Map<Object, Boolean> known = Collections.synchronizedMap(new IdentityHashMap<>());
 
+  /** The objects of libraries at which the search has ended. */
+  private final Set<Object> ofLibraries =
+      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+
   OldObjects(CodeRoles roles) {
     this.roles = roles;
   }
 
   boolean contains(Object object) {
     return known.containsKey(object);
+  }
+
+  boolean isOfLibrary(Object object) {
+    return ofLibraries.contains(object);
   }
 
   /** Returns true for an object that a collection holds, and that is no service. */
@@ -103,7 +112,11 @@ final class OldObjects {
       return;
     }
     boolean isMain = roles.extendsMain(object.getClass());
+    if (!isMain && isLibrary && ofLibraries.size() < MAX_OBJECTS) {
+      ofLibraries.add(object);
+    }
     if (isMain
+        || CounterCopy.supports(object)
         || object instanceof Collection
         || object instanceof Map
         || object instanceof Object[]

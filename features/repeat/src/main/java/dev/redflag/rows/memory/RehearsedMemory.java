@@ -4,12 +4,14 @@ import dev.redflag.repeat.shared.CodeRoles;
 import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.rows.jdbc.JdbcGate;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ public final class RehearsedMemory {
    * Any other execution keeps its stores, because they may have started a pool or a server.
    */
 
+  /** Precedes the name of a method that is called through a type of a library. */
+  public static final String OF_LIBRARY = ".";
+
   private static final Pattern READS =
       Pattern.compile(
           "get|get(OrDefault|First|Last)|contains.*|size|isEmpty|peek.*|element|stream|forEach"
@@ -41,10 +46,15 @@ public final class RehearsedMemory {
   private final OldObjects old;
   private final LibraryCaches caches = new LibraryCaches();
   private final StoredFields allStores = new StoredFields();
+  private final StoredFields counters = new StoredFields();
+  private final LibraryChanges libraries = new LibraryChanges();
 
   /** By copy, the collection that it stands for. */
   private final Map<Object, Object> originals =
       Collections.synchronizedMap(new IdentityHashMap<>());
+
+  /** The threads refer to these only softly. */
+  private final List<Changes> evictions = new ArrayList<>();
 
   private volatile Changes changes = new Changes();
   private volatile Consumer<String> stop = reason -> {};
@@ -72,16 +82,31 @@ public final class RehearsedMemory {
     return changes;
   }
 
-  /** Undoes the latest execution. The hooks are on. */
-  public void undoExecution() {
+  /**
+   * Undoes the latest execution, and returns the eviction of what it has cached, if it has. A cache
+   * may call its writer or its listeners, so the eviction must run like a rehearsed call.
+   */
+  public @Nullable Runnable undoExecution() {
     Changes ended = changes;
     changes = new Changes();
     Hidden.run(ended::undo);
-    try {
-      caches.evict();
-    } catch (RuntimeException | LinkageError e) {
-      stop.accept("a cache could not be evicted (" + e.getClass().getSimpleName() + ")");
-    }
+    return Hidden.call(caches::takeEviction);
+  }
+
+  /** Returns the changes of an eviction, which no execution sees. */
+  public Changes changesOfEviction() {
+    evictions.add(new Changes());
+    return evictions.get(evictions.size() - 1);
+  }
+
+  /** Undoes the changes of atomic numbers by all executions. The hooks are off. */
+  public void undoCounters() {
+    counters.restore(field -> true);
+  }
+
+  /** Returns the classes of the libraries' objects that calls have changed for good. */
+  public Set<String> unrestored() {
+    return libraries.changed();
   }
 
   /** Undoes the stores of all executions. The hooks are off. */
@@ -117,6 +142,11 @@ public final class RehearsedMemory {
   public final class Changes {
     private final Map<Object, CollectionCopy> copies =
         Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** A changed counter describes no collection, so it does not undo the execution's stores. */
+    private final Map<Object, Object> counterCopies =
+        Collections.synchronizedMap(new IdentityHashMap<>());
+
     private final StoredFields stores = new StoredFields();
 
     private Changes() {}
@@ -137,14 +167,26 @@ public final class RehearsedMemory {
      * @param isTask whether another thread works for the call; it may consume the program's queue
      */
     public @Nullable Object use(Object target, String method, boolean isTask) {
-      if (!old.contains(target)) {
+      if (method.startsWith(OF_LIBRARY) || !old.contains(target)) {
+        if (!originals.containsKey(target) && !isOfProject(target)) {
+          libraries.onCall(target, method.replace(OF_LIBRARY, ""), old.isOfLibrary(target));
+        }
         return target;
+      } else if (CounterCopy.supports(target)) {
+        return JdbcGate.isInOneTimeCode()
+            ? target
+            : counterCopies.computeIfAbsent(target, this::copyOfCounter);
       }
       CollectionCopy copy = copies.get(target);
       boolean adds = ADDS.matcher(method).matches();
       if (READS.matcher(method).matches() || (isTask && !adds)) {
         return copy == null ? target : copy.value;
       } else if (OldObjects.isAtomic(target)) {
+        if (target instanceof Number
+            && !counters.contains(target, "value")
+            && !JdbcGate.isInOneTimeCode()) {
+          counters.add(target, "value");
+        }
         onStore(target, "value");
         return target;
       } else if (JdbcGate.isInOneTimeCode()) {
@@ -154,8 +196,16 @@ public final class RehearsedMemory {
       if (copy == null && adds && target instanceof Queue && !isOfProject(target)) {
         stop.accept("it adds to a queue of a library, whose consumer could commit that work");
         return null;
+      } else if (copy == null && !isOfProject(target)) {
+        libraries.onCall(target, method, true);
       }
       return copy == null ? target : copy.value;
+    }
+
+    private Object copyOfCounter(Object counter) {
+      Object copy = CounterCopy.of(counter);
+      originals.put(copy, counter);
+      return copy;
     }
 
     private boolean isOfProject(Object object) {
@@ -187,6 +237,9 @@ public final class RehearsedMemory {
     /** Notes an entry of a library's cache. A factory of JPA sessions is its own key. */
     public void onCaching(Object cache, Object key) {
       caches.add(cache, key);
+      if (old.isOfLibrary(cache)) {
+        libraries.onCall(cache, "get", true);
+      }
     }
 
     /** Returns true if the calls may have read elements without their publishers' edges. */

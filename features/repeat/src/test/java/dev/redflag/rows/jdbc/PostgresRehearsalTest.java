@@ -68,6 +68,25 @@ class PostgresRehearsalTest extends RehearsalContract {
     assertThat(onlyRace(result, RowPattern.LOST_UPDATE, "club").doubt()).contains("read-only");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aConnectionOfTheTestKeepsItsStateAndNoLock(boolean hasTransaction) throws SQLException {
+    try (Connection ofTest = connect();
+        Connection other = connect()) {
+      ofTest.setAutoCommit(false);
+      gate.intercept(ofTest, "createStatement()Ljava/sql/Statement;", new Object[0]);
+      if (hasTransaction) {
+        read(ofTest, "select 1");
+      }
+
+      onlyRace(rehearse(RehearsalHarness::like), RowPattern.LOST_UPDATE, "club");
+
+      assertThat(ProgramStatements.isIdle(ofTest)).isEqualTo(!hasTransaction);
+      refuseToWait(other);
+      write(other, "truncate club");
+    }
+  }
+
   @Test
   void aDeferredConstraintIsRespected() throws SQLException {
     setUp("alter table guest add unique (name) deferrable initially deferred");
