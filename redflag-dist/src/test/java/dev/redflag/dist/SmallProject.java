@@ -100,6 +100,45 @@ final class SmallProject {
     sample.write("build.gradle", sample.read("build.gradle") + '\n' + ofGradle);
   }
 
+  /** Adds libraries, each as {@code group:artifact:version}. */
+  void depend(String... artifacts) throws IOException {
+    for (String artifact : artifacts) {
+      sample.replace(
+          "pom.xml",
+          "</dependencies>",
+          "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency></dependencies>"
+              .formatted((Object[]) artifact.split(":", -1)));
+      configure("", "dependencies { implementation '" + artifact + "' }");
+    }
+  }
+
+  /** Configures Surefire, or Gradle's test task. */
+  void configureTests(String ofMaven, String ofGradle) throws IOException {
+    configure(
+        "<plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version><configuration>"
+            + ofMaven
+            + "</configuration></plugin>",
+        "test { " + ofGradle + " }");
+  }
+
+  /** Adds the class {@code Db}, with a database in memory that has these tables. */
+  void database(String schema) throws IOException {
+    main(
+        """
+        import java.sql.*;
+        public class Db {
+          static final String URL = "jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1";
+          public static int run(String sql) {
+            try (Connection c = DriverManager.getConnection(URL); Statement s = c.createStatement()) {
+              return s.execute(sql) && s.getResultSet().next() ? s.getResultSet().getInt(1) : 0;
+            } catch (SQLException e) { throw new IllegalStateException(e); }
+          }
+          static { run("%s"); }
+        }
+        """
+            .formatted(schema));
+  }
+
   List<String> calls() throws IOException {
     return sample.read("calls.log").lines().toList();
   }

@@ -276,6 +276,10 @@ public final class DeepRun implements AutoCloseable {
       coverage.add("the scan read " + Plural.of(scan.classes(), "class") + ".");
     }
     coverage.addAll(repeater.coverage(all));
+    if (isComplete && faults.isEmpty() && Stream.of(Step.values()).noneMatch(repeater::hasTests)) {
+      coverage.add(
+          "only the ordinary run and the scan checked anything, because no other step applies.");
+    }
     return repeater.withDiscoveries(
         found ->
             new Answer(all, policy, found.originsIn(all, suites, scanCommand))

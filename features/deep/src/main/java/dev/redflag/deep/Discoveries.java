@@ -7,6 +7,7 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.launch.TestSelection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -191,8 +192,9 @@ final class Discoveries {
     Set<String> classes = new TreeSet<>();
     for (String test : tests) {
       TestClass type = Objects.requireNonNull(origin.classOf(test));
-      classes.add(type.name);
-      classes.addAll(origin.suiteSetUpsOf(type.launch));
+      TestSelection selection = origin.selections.of(type.launch, List.of(type.name));
+      classes.addAll(selection.containers());
+      selection.suiteSetUps().forEach(setUp -> classes.addAll(setUp.containers()));
     }
     return classes.stream().anyMatch(name -> name.startsWith("["))
         ? List.of()

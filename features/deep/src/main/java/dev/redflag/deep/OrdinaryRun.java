@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ final class OrdinaryRun {
    */
   private final NavigableMap<String, TestClass> classOf = new TreeMap<>();
 
-  private final Map<String, Set<String>> suiteSetUps = new HashMap<>();
+  final Selections selections;
 
   /**
    * Reads the logs in a directory, and adds the tests that must not be repeated to the omissions.
@@ -75,6 +76,7 @@ final class OrdinaryRun {
     leaveOutExcluded();
     lines.forEach(line -> leaveOutAfter(line, omissions));
     leaveOutUnproven(lines);
+    this.selections = new Selections(lines, maySetUp(lines));
     leftOut.forEach(omissions::addNotRepeated);
     lines.forEach(this::describe);
     measureStarts(lines);
@@ -82,15 +84,22 @@ final class OrdinaryRun {
 
   private void addClasses(List<TestLog.Line> lines) throws IOException {
     Map<List<String>, TestClass> classes = new HashMap<>();
+    Map<List<String>, String> settings = new HashMap<>();
     for (TestLog.Line line : lines) {
-      if (line.kind() == TestLog.Kind.ORIGIN && hasRecord(line.jvm())) {
+      if (line.kind() == TestLog.Kind.CONFIGURED) {
+        settings.putIfAbsent(List.of(line.jvm(), line.subject()), line.value());
+      } else if (line.kind() == TestLog.Kind.ORIGIN && hasRecord(line.jvm())) {
         String[] words = line.value().split(" ", 3);
         TestClass.Launch launch =
-            new TestClass.Launch(this, line.jvm(), Framework.valueOf(words[0]));
+            new TestClass.Launch(
+                this,
+                line.jvm(),
+                Framework.valueOf(words[0]),
+                settings.getOrDefault(List.of(line.jvm(), line.subject()), ""));
         classOf.putIfAbsent(
             line.subject(),
             classes.computeIfAbsent(
-                List.of(line.jvm(), line.value()),
+                List.of(line.jvm(), launch.settings(), line.value()),
                 key -> new TestClass(words[2], launch, words[1])));
       }
     }
@@ -120,6 +129,7 @@ final class OrdinaryRun {
     String reason =
         switch (line.kind()) {
           case FAILED -> "they failed in the ordinary run";
+          case UNSELECTABLE -> "Redflag cannot run them without tests that the build may exclude";
           case PROCESS -> "they start a process";
           case HOST -> "they write to an address outside loopback";
           case FILE -> "they change the file " + fileOf(line);
@@ -132,7 +142,7 @@ final class OrdinaryRun {
     if (line.kind() == TestLog.Kind.HOST || line.kind() == TestLog.Kind.PROCESS) {
       leavingMachine.addAll(concerned);
     }
-    if (line.kind() == TestLog.Kind.FILE) {
+    if (line.kind() == TestLog.Kind.FILE || line.kind() == TestLog.Kind.APPENDED) {
       changedFiles.add(line.value());
     } else if (line.kind() == TestLog.Kind.HOST) {
       omissions.addHost(line.value());
@@ -179,6 +189,10 @@ final class OrdinaryRun {
                 test, "their runner cannot leave out another test that must run only once");
           }
         });
+  }
+
+  /** Returns the test of whether a class may set up other classes again. */
+  private Predicate<String> maySetUp(List<TestLog.Line> lines) {
     Set<String> unsafe = new HashSet<>();
     for (TestLog.Kind kind :
         List.of(TestLog.Kind.HOST, TestLog.Kind.PROCESS, TestLog.Kind.FILE, TestLog.Kind.FAILED)) {
@@ -188,13 +202,7 @@ final class OrdinaryRun {
           .forEach(unsafe::add);
     }
     List<String> patterns = Quotes.split(options.getOrDefault(Option.NOT_REPEATED, ""), ":");
-    for (TestLog.Line line : lines) {
-      if (line.kind() == TestLog.Kind.SUITE_SET_UP
-          && !unsafe.contains(line.subject())
-          && !TestPattern.anyMatches(patterns, line.subject())) {
-        suiteSetUps.computeIfAbsent(line.jvm(), jvm -> new TreeSet<>()).add(line.subject());
-      }
-    }
+    return name -> !unsafe.contains(name) && !TestPattern.anyMatches(patterns, name);
   }
 
   private static Set<String> subjectsOf(List<TestLog.Line> lines, TestLog.Kind kind) {
@@ -223,6 +231,7 @@ final class OrdinaryRun {
         case CONCURRENT ->
             type.concurrent.computeIfAbsent(test, key -> new HashSet<>()).addAll(line.numbers());
         case SHARING -> type.sharing.add(test);
+        case OTHER_ENGINE -> type.ofOtherEngine.add(test);
         case WRITER -> type.writers.computeIfAbsent(test, key -> new TreeSet<>()).add(line.value());
         default -> {}
       }
@@ -265,11 +274,6 @@ final class OrdinaryRun {
 
   RecordedJvm jvmOf(TestClass.Launch launch) {
     return Objects.requireNonNull(jvms.get(launch.id()));
-  }
-
-  /** Returns the classes that set up the whole suite, and that may do so again. */
-  Set<String> suiteSetUpsOf(TestClass.Launch launch) {
-    return suiteSetUps.getOrDefault(launch.id(), Set.of());
   }
 
   /** Returns the time of the tests that may be repeated. */

@@ -4,6 +4,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.agent.TestLog;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -183,6 +184,9 @@ final class Repeater {
     current = null;
     List<RepetitionResult> results = RepetitionResult.read(repetition, tool, !isStopped);
     RepetitionResult result = results.get(0);
+    repetition.log().stream()
+        .filter(line -> line.kind() == TestLog.Kind.APPENDED)
+        .forEach(line -> repetition.origin.changedFiles.add(line.value()));
     discoveries.add(repetition, result.run());
     results.forEach(each -> account(repetition, each));
     long end = now();

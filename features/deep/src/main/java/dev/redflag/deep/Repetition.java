@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -141,19 +140,15 @@ final class Repetition implements AutoCloseable {
   }
 
   private void writePlan(List<TestClass> classes, long deadline) throws IOException {
-    Set<String> containers = new LinkedHashSet<>();
-    classes.forEach(type -> containers.add(type.name));
-    containers.addAll(origin.suiteSetUpsOf(launch));
     RecordedJvm jvm = origin.jvmOf(launch);
     new TestPlan(
             tests(),
             new TestPlan.Launch(
                 launch.framework(),
                 classes.stream().map(type -> type.engine).distinct().toList(),
-                List.copyOf(containers),
+                origin.selections.of(launch, classes.stream().map(type -> type.name).toList()),
                 step == Step.REHEARSALS ? testsOf(Step.TWINS).keySet() : Set.of(),
                 jvm.properties(),
-                jvm.parameters(),
                 origin.changedFiles,
                 jvm.started(),
                 deadline,

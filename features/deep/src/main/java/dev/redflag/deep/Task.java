@@ -61,7 +61,11 @@ final class Task {
 
   /** Returns what a step has to do with a class. */
   static List<Task> of(Step step, TestClass type, Set<Integer> holderMarks) {
-    Set<String> tests = type.tests.keySet();
+    Set<String> tests = new TreeSet<>(type.tests.keySet());
+    tests.removeAll(type.ofOtherEngine);
+    if (tests.isEmpty() && step != Step.REHEARSALS) {
+      return List.of();
+    }
     return switch (step) {
       case REHEARSALS ->
           (type.marks.contains(MethodMarks.DATABASE) || !type.writers.isEmpty())

@@ -14,8 +14,8 @@ final class TestClass {
   /** An estimate of the time until a JVM with the agent starts its test framework. */
   private static final long BOOT_MILLIS = 2_000;
 
-  /** The classes that have shared a JVM and a framework, and may do so again. */
-  record Launch(OrdinaryRun origin, String id, Framework framework) {}
+  /** The classes that have shared a JVM, a framework and its settings, and may do so again. */
+  record Launch(OrdinaryRun origin, String id, Framework framework, String settings) {}
 
   final String name;
   final Launch launch;
@@ -37,6 +37,9 @@ final class TestClass {
 
   /** By test, the methods of main code through which it has written to a database. */
   final Map<String, Set<String>> writers = new TreeMap<>();
+
+  /** The tests that only their own engine can run. */
+  final Set<String> ofOtherEngine = new HashSet<>();
 
   long setUpMillis;
   long longestSetUp;

@@ -112,7 +112,7 @@ class DeepRunTest {
                 .findFirst()
                 .orElseThrow()
                 .key();
-    repetitions.add(step + ' ' + String.join(" ", plan.launch().containers()));
+    repetitions.add(step + ' ' + String.join(" ", plan.launch().tests().containers()));
     optionsByStep.put(step, options);
     plans.put(step, plan);
     List<String> lines = plan.lastStarts().keySet().stream().map(outcome).toList();

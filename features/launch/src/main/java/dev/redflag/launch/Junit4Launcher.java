@@ -2,22 +2,40 @@ package dev.redflag.launch;
 
 import dev.redflag.agent.tests.Reflective;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs classes with JUnit 4, which also runs the tests of JUnit 3. */
 final class Junit4Launcher implements TestLauncher {
 
+  private final boolean isWorker;
   private @Nullable Object result;
 
+  Junit4Launcher(boolean isWorker) {
+    this.isWorker = isWorker;
+  }
+
   @Override
-  public void run(List<String> classes, Map<String, String> parameters)
-      throws ReflectiveOperationException {
-    Class<?>[] types = new Class<?>[classes.size()];
+  public void run(TestSelection tests) throws ReflectiveOperationException {
+    Class<?>[] types = new Class<?>[tests.containers().size()];
     for (int i = 0; i < types.length; i++) {
-      types[i] = Reflective.load(classes.get(i));
+      types[i] = Reflective.load(tests.containers().get(i));
     }
-    result = Reflective.get(Reflective.create("org.junit.runner.JUnitCore"), "run", (Object) types);
+    Object request =
+        Reflective.load("org.junit.runner.Request")
+            .getMethod("classes", Class[].class)
+            .invoke(null, (Object) types);
+    if (!isWorker) {
+      request =
+          Reflective.get(request, "filterWith", Junit4Filter.of(each -> leadsTo(each, tests)));
+    }
+    result = Reflective.get(Reflective.create("org.junit.runner.JUnitCore"), "run", request);
+  }
+
+  private static boolean leadsTo(Object description, TestSelection tests) {
+    List<?> children = (List<?>) Reflective.get(description, "getChildren");
+    return children.isEmpty()
+        ? tests.includes(String.valueOf(Reflective.call(description, "getDisplayName")))
+        : children.stream().anyMatch(child -> leadsTo(child, tests));
   }
 
   @Override

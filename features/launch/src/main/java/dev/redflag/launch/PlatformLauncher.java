@@ -2,24 +2,29 @@ package dev.redflag.launch;
 
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Array;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs classes on the JUnit Platform, one test at a time. */
 public final class PlatformLauncher implements TestLauncher {
   public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
+  private static final String CUCUMBER_PLUGINS = "cucumber.plugin";
   private static final String PLATFORM = "org.junit.platform.";
 
   private final List<String> engineIds;
-  private final boolean hasListeners;
+  private final boolean isWorker;
   private @Nullable Object listener;
 
-  PlatformLauncher(List<String> engineIds, boolean hasListeners) {
+  PlatformLauncher(List<String> engineIds, boolean isWorker) {
     this.engineIds = engineIds;
-    this.hasListeners = hasListeners;
+    this.isWorker = isWorker;
   }
 
   @Override
@@ -29,10 +34,9 @@ public final class PlatformLauncher implements TestLauncher {
   }
 
   @Override
-  public void run(List<String> classes, Map<String, String> parameters)
-      throws ReflectiveOperationException {
+  public void run(TestSelection tests) throws ReflectiveOperationException {
     List<Object> selectors = new ArrayList<>();
-    for (String name : classes) {
+    for (String name : tests.containers()) {
       selectors.add(
           Reflective.load(PLATFORM + "engine.discovery.DiscoverySelectors")
               .getMethod(name.startsWith("[") ? "selectUniqueId" : "selectClass", String.class)
@@ -48,21 +52,52 @@ public final class PlatformLauncher implements TestLauncher {
             .invoke(null);
     Reflective.call(builder, "selectors", selectors);
     Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", engines));
-    Reflective.call(builder, "configurationParameters", parameters);
+    if (!isWorker) {
+      Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", filterOf(tests)));
+    }
+    Reflective.call(builder, "configurationParameters", withoutReports(tests.parameters()));
     Reflective.call(builder, "configurationParameter", PARALLEL, "false");
     Object summary = Reflective.create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
     listener = summary;
     Object launcher =
-        hasListeners
-            ? Reflective.load(PLATFORM + "launcher.core.LauncherFactory")
+        isWorker
+            ? launcherWithoutListeners()
+            : Reflective.load(PLATFORM + "launcher.core.LauncherFactory")
                 .getMethod("create")
-                .invoke(null)
-            : launcherWithoutListeners();
+                .invoke(null);
     Class<?> request = Reflective.load(PLATFORM + "launcher.LauncherDiscoveryRequest");
     Object listeners = arrayOf(PLATFORM + "launcher.TestExecutionListener", summary);
     Reflective.load(PLATFORM + "launcher.Launcher")
         .getMethod("execute", request, listeners.getClass())
         .invoke(launcher, Reflective.get(builder, "build"), listeners);
+  }
+
+  private static Object filterOf(TestSelection tests) throws ReflectiveOperationException {
+    Method includedIf =
+        Reflective.load(PLATFORM + "engine.FilterResult").getMethod("includedIf", boolean.class);
+    return Callbacks.implement(
+        Reflective.load(PLATFORM + "launcher.PostDiscoveryFilter"),
+        "apply",
+        node ->
+            includedIf.invoke(
+                null, tests.includes(Reflective.get(node, "getUniqueId").toString())));
+  }
+
+  /** Drops Cucumber's built-in plugins with a file, which would replace the build's reports. */
+  static Map<String, String> withoutReports(Map<String, String> parameters) {
+    Map<String, String> kept = new HashMap<>(parameters);
+    String plugins =
+        parameters.getOrDefault(CUCUMBER_PLUGINS, System.getProperty(CUCUMBER_PLUGINS));
+    if (plugins != null) {
+      String others =
+          Stream.of(plugins.split(",", -1))
+              .map(String::strip)
+              .filter(plugin -> !plugin.isEmpty() && !plugin.matches("\\w+:.*"))
+              .collect(Collectors.joining(","));
+      kept.put(
+          CUCUMBER_PLUGINS, others.isEmpty() ? "summary" : others); // It refuses an empty list.
+    }
+    return kept;
   }
 
   /** Session listeners stay, because they set up what tests need. */

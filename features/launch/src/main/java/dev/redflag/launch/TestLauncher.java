@@ -2,19 +2,20 @@ package dev.redflag.launch;
 
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Runs test classes with the framework that is on the class path. */
 public interface TestLauncher {
   /**
    * Returns a launcher for one class of a worker JVM, which notifies none of the project's
-   * listeners.
+   * listeners. The worker must skip the tests that it was not asked for.
    */
   static TestLauncher forWorker(String framework) {
-    return Framework.valueOf(framework) == Framework.JUPITER
-        ? new PlatformLauncher(List.of("junit-jupiter"), false)
-        : of(Framework.valueOf(framework), List.of());
+    return switch (Framework.valueOf(framework)) {
+      case JUPITER -> new PlatformLauncher(List.of("junit-jupiter"), true);
+      case JUNIT4 -> new Junit4Launcher(true);
+      default -> new TestNgLauncher();
+    };
   }
 
   /**
@@ -23,20 +24,14 @@ public interface TestLauncher {
    */
   static TestLauncher of(Framework framework, List<String> engines) {
     return switch (framework) {
-      case JUPITER -> new PlatformLauncher(engines, true);
-      case JUNIT4 -> new Junit4Launcher();
+      case JUPITER -> new PlatformLauncher(engines, false);
+      case JUNIT4 -> new Junit4Launcher(false);
       default -> new TestNgLauncher();
     };
   }
 
-  /**
-   * Runs classes in the given order, unless the project configures another one.
-   *
-   * @param classes their names; the JUnit Platform also takes the unique id of a container
-   * @param parameters the framework's settings in the JVM that first ran the tests
-   */
-  void run(List<String> classes, Map<String, String> parameters)
-      throws ReflectiveOperationException;
+  /** Runs the classes of a selection in their order, unless the project configures another one. */
+  void run(TestSelection tests) throws ReflectiveOperationException;
 
   /** Returns the first failure that the framework has reported so far, if there is one. */
   @Nullable Throwable firstFailure();

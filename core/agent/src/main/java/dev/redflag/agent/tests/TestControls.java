@@ -76,6 +76,13 @@ public final class TestControls {
     return name != null && observer.leavesOut(name);
   }
 
+  /**
+   * Returns true if a framework's id names something that the build's own filters have excluded.
+   */
+  public boolean isUnselected(String id) {
+    return extension.isUnselected(id) || observer.isUnselected(id);
+  }
+
   public boolean isDisabled(Class<?> c, @Nullable Method method) {
     return isAnnotated(c)
         || matches(c.getName())

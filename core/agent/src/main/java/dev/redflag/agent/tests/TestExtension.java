@@ -51,6 +51,11 @@ public interface TestExtension {
     return false;
   }
 
+  /** Returns true if the build has not selected the test or the set-up method with this id. */
+  default boolean isUnselected(String id) {
+    return false;
+  }
+
   /**
    * Returns true if a test passes without running, unless an error is added. The extension may run
    * it itself, which throws its failure.

@@ -3,6 +3,7 @@ package dev.redflag.agent.tests;
 import dev.redflag.analysis.explore.TestPath;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A test or a container of tests, as features see it. Each framework's adapter implements this. */
@@ -48,6 +49,14 @@ public interface TestNode {
   /** Returns the settings that the framework needs to run this test in another JVM. */
   default Map<String, String> parameters() {
     return Map.of();
+  }
+
+  /**
+   * Returns the ids of the tests and set-up methods that the build has selected in this test's
+   * class, if the framework's filters also apply to set-up methods.
+   */
+  default Set<String> selectedInClass() {
+    return Set.of();
   }
 
   /**

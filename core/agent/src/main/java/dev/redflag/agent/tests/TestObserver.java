@@ -39,6 +39,11 @@ public interface TestObserver {
     return false;
   }
 
+  /** Returns true if the ordinary run has not run the test or the set-up method with this id. */
+  default boolean isUnselected(String id) {
+    return false;
+  }
+
   /** Returns the turn of a test or a container. It takes no lock, so the hooks may be on. */
   default Turn turnOf(String name) {
     return Turn.EITHER;

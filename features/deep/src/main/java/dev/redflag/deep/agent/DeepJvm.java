@@ -51,7 +51,7 @@ final class DeepJvm {
   void start() {
     Instrumentation instrumentation = run.instrumentation();
     Overlaps overlaps = new Overlaps();
-    JvmHook.watch(new EffectWatch(run, watch, plan), overlaps, watch.entered);
+    JvmHook.watch(new EffectWatch(run, watch, log, plan), overlaps, watch.entered);
     try {
       OutputPatch.install(instrumentation);
       FilePatch.install(instrumentation);

@@ -8,8 +8,11 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.runtime.hook.OutputListener;
 import dev.redflag.runtime.thread.ThreadState;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,19 +27,24 @@ final class EffectWatch implements OutputListener {
   private final @Nullable UserFiles files;
   private final @Nullable WritingMethods writers;
 
-  EffectWatch(FullRun run, TestWatch watch, @Nullable TestPlan plan) {
+  EffectWatch(FullRun run, TestWatch watch, TestLog log, @Nullable TestPlan plan) {
     this.run = run;
     this.watch = watch;
     this.plan = plan;
     this.writers = plan == null ? new WritingMethods(run.roles()) : null;
     List<BuildLayout.Output> outputs = run.options().reporting().layout().outputs();
     TestPlan.Launch launch = plan == null ? null : plan.launch();
+    Consumer<Path> onAppend = file -> log.addOnce(TestLog.Kind.APPENDED, "", file.toString());
     if (launch != null) {
-      this.files = new UserFiles(outputs, launch.since(), launch.oldFiles());
+      Set<String> oldFiles = new HashSet<>(launch.oldFiles());
+      oldFiles.addAll(log.valuesOfAllJvms(TestLog.Kind.APPENDED)); // A worker follows its test JVM.
+      this.files = new UserFiles(outputs, launch.since(), oldFiles, onAppend);
     } else {
       // A printed command cannot distinguish the user's files from those that its test left before.
       this.files =
-          plan == null ? new UserFiles(outputs, System.currentTimeMillis(), Set.of()) : null;
+          plan == null
+              ? new UserFiles(outputs, System.currentTimeMillis(), Set.of(), onAppend)
+              : null;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.redflag.deep.agent;
 
 import dev.redflag.instrument.classfile.MethodPatch;
 import dev.redflag.runtime.thread.Prefixes;
+import java.io.File;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -17,23 +18,34 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Reports to {@code JvmHook} each file that the JDK is about to open, move or delete. */
 final class FilePatch extends MethodPatch {
+  private static final String FILE = "java/io/File";
+  private static final String CHANNEL = "sun/nio/ch/FileChannelImpl";
+  private static final String DIRECTORY = "sun/nio/fs/UnixSecureDirectoryStream";
+
+  /** {@code Files} and the channels only call these, and a program may call them directly. */
+  private static final Prefixes OF_PROVIDER =
+      Prefixes.of(
+          "newByteChannel(", "newFileChannel(", "newAsynchronousFileChannel(", "move(", "copy(");
+
   /** By class, the starts of the names and descriptors of the methods that all others call. */
   private static final Map<String, Prefixes> METHODS =
       Map.of(
-          "java/io/File", Prefixes.of("delete(", "deleteOnExit(", "renameTo("),
-          "java/io/FileOutputStream", Prefixes.of("open("),
-          "java/io/RandomAccessFile", Prefixes.of("open("),
-          "java/nio/file/Files",
-              Prefixes.of(
-                  "newOutputStream(",
-                  "newByteChannel(Ljava/nio/file/Path;Ljava/util/Set;",
-                  "delete",
-                  "move(",
-                  "copy(Ljava/nio/file/Path;Ljava/nio/file/Path;",
-                  "copy(Ljava/io/InputStream;Ljava/nio/file/Path;"),
-          "java/nio/channels/FileChannel", Prefixes.of("open(Ljava/nio/file/Path;Ljava/util/Set;"),
-          "java/nio/channels/AsynchronousFileChannel",
-              Prefixes.of("open(Ljava/nio/file/Path;Ljava/util/Set;"));
+          FILE,
+          Prefixes.of("delete(", "deleteOnExit(", "renameTo("),
+          "java/io/FileOutputStream",
+          Prefixes.of("open("),
+          "java/io/RandomAccessFile",
+          Prefixes.of("open("),
+          "sun/nio/fs/AbstractFileSystemProvider",
+          Prefixes.of("delete"),
+          "sun/nio/fs/UnixFileSystemProvider",
+          OF_PROVIDER,
+          "sun/nio/fs/WindowsFileSystemProvider",
+          OF_PROVIDER,
+          DIRECTORY,
+          Prefixes.of("deleteFile(", "deleteDirectory(", "move(", "newByteChannel("),
+          CHANNEL,
+          Prefixes.of("truncate("));
 
   private final String type;
   private final Prefixes methods;
@@ -46,8 +58,11 @@ final class FilePatch extends MethodPatch {
   static void install(Instrumentation instrumentation)
       throws ClassNotFoundException, UnmodifiableClassException {
     List<Class<?>> classes = new ArrayList<>();
+    String otherSystem = File.separatorChar == '/' ? "/Windows" : "/Unix";
     for (String name : METHODS.keySet()) {
-      classes.add(Class.forName(name.replace('/', '.'), false, null));
+      if (!name.contains(otherSystem)) {
+        classes.add(Class.forName(name.replace('/', '.'), false, null));
+      }
     }
     instrumentation.addTransformer(new Transformer(), true);
     instrumentation.retransformClasses(classes.toArray(new Class<?>[0]));
@@ -73,17 +88,22 @@ final class FilePatch extends MethodPatch {
 
   @Override
   protected boolean tryPatch(MethodNode method) {
+    if ((method.access & Opcodes.ACC_BRIDGE) != 0) {
+      return false;
+    }
     MethodNode code = new MethodNode();
     GeneratorAdapter hook = new GeneratorAdapter(code, method.access, method.name, method.desc);
     Type[] parameters = Type.getArgumentTypes(method.desc);
-    int detail = type.equals("java/io/File") ? 0 : 1;
+    int detail = List.of(FILE, CHANNEL, DIRECTORY).contains(type) ? 0 : 1;
     hook.push(method.name);
     if (detail == 0) {
       hook.loadThis();
     } else {
       hook.loadArg(0);
     }
-    if (detail < parameters.length) {
+    if (type.equals(DIRECTORY)) {
+      hook.loadArgArray();
+    } else if (detail < parameters.length) {
       hook.loadArg(detail);
       hook.valueOf(parameters[detail]);
     } else {
@@ -96,7 +116,7 @@ final class FilePatch extends MethodPatch {
         "(Ljava/lang/String;Ljava/lang/Object;Ljava/lang/Object;)V",
         false);
     method.instructions.insert(code.instructions);
-    method.maxStack = Math.max(3, method.maxStack);
+    method.maxStack = Math.max(6, method.maxStack);
     return true;
   }
 }

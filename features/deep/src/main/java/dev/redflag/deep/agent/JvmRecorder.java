@@ -1,13 +1,16 @@
 package dev.redflag.deep.agent;
 
+import com.google.gson.Gson;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.TestId;
-import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.deep.frameworks.TestOrigins;
+import dev.redflag.launch.TestSelection;
 import dev.redflag.report.session.TestJvmMark;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +21,12 @@ final class JvmRecorder implements TestOrigins.Listener {
   private final long started = System.currentTimeMillis();
   private final String classPath = System.getProperty("java.class.path", "");
 
-  /** Guarded by this object, like the next field. */
+  /**
+   * By the settings of a framework, their number in the log. Guarded by this object, like all
+   * below.
+   */
+  private final Map<Map<String, String>, String> numbers = new HashMap<>();
+
   private @Nullable Properties early;
 
   private boolean isRecorded;
@@ -38,25 +46,39 @@ final class JvmRecorder implements TestOrigins.Listener {
     return known;
   }
 
-  @Override
-  public void onSuiteSetUp(String className) {
-    log.addOnce(TestLog.Kind.SUITE_SET_UP, className, "");
+  private synchronized String numberOf(Map<String, String> parameters) {
+    String number = numbers.get(parameters);
+    if (number == null) {
+      number = Integer.toString(numbers.size());
+      numbers.put(parameters, number);
+      log.add(TestLog.Kind.SETTINGS, number, new Gson().toJson(parameters));
+    }
+    return number;
   }
 
   @Override
-  public void onTest(String name, TestOrigins.Origin origin, TestNode node) {
+  public void onSelected(String id, Map<String, String> parameters) {
+    log.addOnce(TestLog.Kind.SELECTED, numberOf(parameters), TestSelection.normalize(id));
+  }
+
+  @Override
+  public void onSuiteSetUp(String className, String id, Map<String, String> parameters) {
+    log.addOnce(TestLog.Kind.SUITE_SET_UP, className, numberOf(parameters) + ' ' + id);
+  }
+
+  @Override
+  public void onTest(String name, TestOrigins.Origin origin) {
     String key = TestPlan.keyOf(name);
+    log.addOnce(TestLog.Kind.CONFIGURED, key, numberOf(origin.parameters()));
     log.addOnce(
         TestLog.Kind.ORIGIN,
         key,
         String.join(" ", origin.framework().name(), origin.engine(), origin.container()));
-    if (!origin.maySkip()) {
-      log.addOnce(TestLog.Kind.UNSKIPPABLE, key, "");
-    }
-    recordJvm(TestId.classOf(key), node);
+    origin.limits().forEach(limit -> log.addOnce(TestLog.Kind.valueOf(limit.name()), key, ""));
+    recordJvm(TestId.classOf(key));
   }
 
-  private synchronized void recordJvm(String testClass, TestNode node) {
+  private synchronized void recordJvm(String testClass) {
     if (isRecorded) {
       return;
     }
@@ -64,7 +86,7 @@ final class JvmRecorder implements TestOrigins.Listener {
     try {
       // A JVM that a test has started belongs to that test, which is not repeated.
       if (options.launch() == null || TestJvmMark.leave(options.launch())) {
-        RecordedJvm.capture(testClass, classPath, onFrameworkLoad(), node.parameters(), started)
+        RecordedJvm.capture(testClass, classPath, onFrameworkLoad(), started)
             .writeTo(options.deep(), log.jvm);
       }
     } catch (IOException e) {

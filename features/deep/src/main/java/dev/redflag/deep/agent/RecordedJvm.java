@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param java the executable
  * @param arguments the JVM's options and its class path, with an empty string for Redflag's agent
  * @param properties the system properties before the test framework started
- * @param parameters the settings of the test framework
  * @param started when the agent started, in milliseconds since the epoch
  */
 public record RecordedJvm(
@@ -40,7 +39,6 @@ public record RecordedJvm(
     String directory,
     Map<String, String> environment,
     Map<String, String> properties,
-    Map<String, String> parameters,
     long started) {
   /** The properties that describe the launch of one JVM. */
   private static final Pattern OWN_PROPERTY =
@@ -52,12 +50,7 @@ public record RecordedJvm(
    *
    * @param classPath the class path at the start, because Surefire replaces the property
    */
-  static RecordedJvm capture(
-      String testClass,
-      String classPath,
-      Properties early,
-      Map<String, String> parameters,
-      long started)
+  static RecordedJvm capture(String testClass, String classPath, Properties early, long started)
       throws IOException {
     List<String> arguments = new ArrayList<>();
     for (String argument : JvmArguments.all()) {
@@ -85,7 +78,6 @@ public record RecordedJvm(
         Path.of("").toAbsolutePath().toString(),
         environment,
         properties,
-        parameters,
         started);
   }
 

@@ -30,8 +30,7 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
           return null;
         });
     try {
-      TestLauncher.of(launch.framework(), launch.engines())
-          .run(launch.containers(), launch.parameters());
+      TestLauncher.of(launch.framework(), launch.engines()).run(launch.tests());
     } catch (InvocationTargetException e) {
       reportFailure(Objects.requireNonNullElse(e.getCause(), e));
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
@@ -45,7 +44,7 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
     failure.printStackTrace();
     TestTracker.unobserved(
         t -> {
-          launch.containers().forEach(container -> watch.onFailure(container, failure));
+          launch.tests().containers().forEach(container -> watch.onFailure(container, failure));
           return null;
         });
   }

@@ -6,6 +6,7 @@ import dev.redflag.analysis.run.Notice;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,22 @@ public final class TestLog {
     ORIGIN,
     /** The test's runner cannot be made to skip it. */
     UNSKIPPABLE,
-    /** The class sets up a whole suite of TestNG. */
+    /** No launcher can select exactly this test. */
+    UNSELECTABLE,
+    /** Only the test's own engine can run it. */
+    OTHER_ENGINE,
+    /** The subject is a number for these settings of the framework, which the value has as JSON. */
+    SETTINGS,
+    /** The test has run with the settings of this number. */
+    CONFIGURED,
+    /**
+     * The test, container or set-up method with this id has run with the settings of the subject.
+     */
+    SELECTED,
+    /**
+     * The class sets up other classes of TestNG. The value has the number of its settings, and the
+     * id of its method if that serves the whole suite.
+     */
     SUITE_SET_UP,
     /** The test has passed. The value has its milliseconds, and those of the set-up before it. */
     PASSED,
@@ -49,6 +65,8 @@ public final class TestLog {
     PROCESS,
     /** The test, or the set-up of the class, replaced, moved or deleted this file. */
     FILE,
+    /** The value is a file of the user, which no longer looks old, because it was appended to. */
+    APPENDED,
     /** The test has called this method of main code, which wrote to a database. */
     WRITER,
     /** The test or its set-up has entered the methods with these {@linkplain MethodMarks marks}. */
@@ -103,6 +121,16 @@ public final class TestLog {
       out.write(line.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       RunNotices.add(Notice.Kind.INCOMPLETE, "a JVM could not log its tests (" + e + ").");
+    }
+  }
+
+  /** Returns the values of one kind that any JVM has logged in this log's directory. */
+  List<String> valuesOfAllJvms(Kind kind) {
+    try {
+      return (directory == null ? List.<Line>of() : readAll(directory))
+          .stream().filter(line -> line.kind == kind).map(Line::value).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

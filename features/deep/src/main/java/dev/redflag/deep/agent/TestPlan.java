@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.launch.TestSelection;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -37,10 +38,9 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
   /**
    * How a JVM that Redflag has started runs its tests.
    *
-   * @param containers the outermost classes, in their order
+   * @param tests what the framework may run
    * @param followers the tests that run as twins after all others were rehearsed
    * @param properties the system properties to set first
-   * @param parameters the settings of the framework
    * @param oldFiles files that existed before the ordinary run, although they have changed since
    * @param since when the ordinary run started; earlier files belong to the user
    * @param deadline until when the first test may start, because the start is then paid for
@@ -49,10 +49,9 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
   public record Launch(
       Framework framework,
       List<String> engines,
-      List<String> containers,
+      TestSelection tests,
       Set<String> followers,
       Map<String, String> properties,
-      Map<String, String> parameters,
       Set<String> oldFiles,
       long since,
       long deadline,

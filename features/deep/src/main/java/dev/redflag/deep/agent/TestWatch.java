@@ -1,5 +1,6 @@
 package dev.redflag.deep.agent;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestObserver;
@@ -104,6 +105,15 @@ final class TestWatch implements TestObserver {
       admittedClasses.add(name);
     }
     return isLeftOut;
+  }
+
+  @Override
+  public boolean isUnselected(String id) {
+    TestPlan.Launch launch = plan == null ? null : plan.launch();
+    // Only TestNG's own ids are the same in a worker, which runs a class without its suite.
+    return launch != null
+        && (!isWorker || launch.framework() == Framework.TESTNG)
+        && !launch.tests().includes(id);
   }
 
   @Override

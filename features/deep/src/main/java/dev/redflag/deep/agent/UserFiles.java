@@ -1,22 +1,24 @@
 package dev.redflag.deep.agent;
 
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.tests.Reflective;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ final class UserFiles {
   private static final int READ_WRITE = 2;
 
   private final long since;
+  private final Consumer<Path> onAppend;
   private final Path workingDirectory = real(Path.of(""));
   private final List<Path> builds = new ArrayList<>();
   private final List<Path> temporary = new ArrayList<>();
@@ -40,8 +43,11 @@ final class UserFiles {
    *
    * @param since when the ordinary run started, in milliseconds since the epoch
    * @param oldFiles the files that are older, although they were modified later
+   * @param onAppend gets each of the user's files that is about to lose its old time
    */
-  UserFiles(List<BuildLayout.Output> outputs, long since, Set<String> oldFiles) {
+  UserFiles(
+      List<BuildLayout.Output> outputs, long since, Set<String> oldFiles, Consumer<Path> onAppend) {
+    this.onAppend = onAppend;
     this.since = since;
     oldFiles.forEach(file -> isOld.put(Path.of(file), true));
     outputs.forEach(output -> builds.add(real(output.path())));
@@ -53,21 +59,44 @@ final class UserFiles {
 
   /** Returns the effect of a call that {@link FilePatch} reports, or null if it does not count. */
   @Nullable OutsideEffect effectOf(String method, Object file, @Nullable Object detail) {
-    List<?> changed =
+    if (file instanceof SecureDirectoryStream<?> && detail instanceof Object[] arguments) {
+      Object other = arguments.length > 1 ? arguments[1] : null;
+      return effectOf(
+          method,
+          resolve(file, arguments[0]),
+          arguments.length > 2 ? resolve(arguments[1], arguments[2]) : other);
+    }
+    // A deletion or a move changes a link itself, and all else changes its target.
+    List<@Nullable Path> changed =
         switch (method) {
-          case "move", "renameTo" -> Arrays.asList(file, detail);
-          case "copy" -> Collections.singletonList(detail);
-          case "delete", "deleteIfExists", "deleteOnExit", "newOutputStream" -> List.of(file);
-          default -> opensForWriting(detail) ? List.of(file) : List.of();
+          case "move", "renameTo" -> Arrays.asList(entryOf(file), entryOf(detail));
+          case "copy" -> Collections.singletonList(entryOf(detail));
+          case "delete", "deleteIfExists", "deleteOnExit", "deleteFile", "deleteDirectory" ->
+              Collections.singletonList(entryOf(file));
+          case "truncate" -> Collections.singletonList(targetOf(Reflective.field(file, "path")));
+          default -> Collections.singletonList(opensForWriting(detail) ? targetOf(file) : null);
         };
     Path lost = null;
-    for (Object each : changed) {
-      Path path = pathOf(each);
-      if (path != null && !isScratch(path) && isUsers(path) && !keepsContent(detail)) {
-        lost = lost == null ? path : lost;
+    for (Path path : changed) {
+      if (path == null || isScratch(path) || !isUsers(path)) {
+        continue;
+      } else if (keepsContent(detail)) {
+        onAppend.accept(path);
+      } else if (lost == null) {
+        lost = path;
       }
     }
     return lost == null ? null : OutsideEffect.ofFile(lost);
+  }
+
+  /** Returns the file that a name stands for in a {@code SecureDirectoryStream} of the JDK. */
+  private static Object resolve(Object stream, Object name) {
+    Object inner = Reflective.field(stream, "ds");
+    return (inner != null
+            && Reflective.field(inner, "dir") instanceof Path directory
+            && name instanceof Path path)
+        ? directory.resolve(path)
+        : name;
   }
 
   /** Takes the options of a channel, the mode of a random access file, or the flag to append. */
@@ -81,21 +110,33 @@ final class UserFiles {
   }
 
   private static boolean keepsContent(@Nullable Object detail) {
-    Object options = detail instanceof Object[] array ? Arrays.asList(array) : detail;
     return Boolean.TRUE.equals(detail)
-        || (options instanceof Collection<?> all
-            && (all.contains(StandardOpenOption.APPEND)
-                || all.contains(StandardOpenOption.CREATE_NEW)));
+        || (detail instanceof Set<?> options
+            && (options.contains(StandardOpenOption.CREATE_NEW)
+                || (options.contains(StandardOpenOption.APPEND)
+                    && !options.contains(StandardOpenOption.DELETE_ON_CLOSE))));
+  }
+
+  private static @Nullable Path targetOf(@Nullable Object file) {
+    Path path = pathOf(file);
+    return path == null ? null : real(path);
+  }
+
+  private static @Nullable Path entryOf(@Nullable Object file) {
+    Path path = pathOf(file);
+    Path parent =
+        (path != null && Files.isSymbolicLink(path)) ? path.toAbsolutePath().getParent() : null;
+    return (path == null || parent == null)
+        ? targetOf(file)
+        : real(parent).resolve(path.getFileName());
   }
 
   private static @Nullable Path pathOf(@Nullable Object file) {
     try {
       if (file instanceof Path path) {
-        return path.getFileSystem().equals(FileSystems.getDefault()) ? real(path) : null;
+        return path.getFileSystem().equals(FileSystems.getDefault()) ? path : null;
       }
-      return (file instanceof File || file instanceof String)
-          ? real(Path.of(file.toString()))
-          : null;
+      return (file instanceof File || file instanceof String) ? Path.of(file.toString()) : null;
     } catch (InvalidPathException e) {
       return null; // The JDK refuses it too.
     }

@@ -84,7 +84,8 @@ final class ClassWorkers {
       return new Target(
           known(test.id()),
           context.earlier().stream().map(id -> known(id).path()).toList(),
-          test.node().parameters());
+          test.node().parameters(),
+          test.node().selectedInClass());
     }
 
     @Override

@@ -153,7 +153,7 @@ public final class InPlaceTests extends ControlledTests {
     Investigation investigation =
         jvm.results()
             .investigation(
-                new Job(new Target(id, List.of(), Map.of()), false, supervisor),
+                new Job(new Target(id, List.of(), Map.of(), Set.of()), false, supervisor),
                 limits -> jvm.explorer().search(subject, limits, progress),
                 null);
     return explorations

@@ -15,6 +15,7 @@ import dev.redflag.explore.worker.Target;
 import dev.redflag.explore.worker.Worker;
 import dev.redflag.explore.worker.WorkerChannel;
 import dev.redflag.launch.TestLauncher;
+import dev.redflag.launch.TestSelection;
 import dev.redflag.runtime.race.Races;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +68,9 @@ public final class WorkerTests extends ControlledTests {
     firstFailure = launcher::firstFailure;
     jvm.project().setSubject(wanted().name());
     try {
-      launcher.run(List.of(runningClass), target().parameters());
+      launcher.run(
+          new TestSelection(
+              List.of(runningClass), target().parameters(), target().selected(), List.of()));
       return null;
     } catch (InvocationTargetException e) {
       return e.getCause();
@@ -128,6 +131,11 @@ public final class WorkerTests extends ControlledTests {
     boolean skips = Schedules.isInSetUp() && !node.leadsTo(target().paths(), ids());
     hasSeenTest |= !skips && node.isMethod();
     return skips;
+  }
+
+  @Override
+  public boolean isUnselected(String id) {
+    return !target().selected().isEmpty() && !target().selected().contains(id);
   }
 
   /** After a failed set-up, a framework may still go through the tests in order to skip them. */

@@ -4,6 +4,7 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.TestPath;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -11,8 +12,11 @@ import java.util.stream.Stream;
  *
  * @param earlier the tests that must run once before it
  * @param parameters the configuration of its framework
+ * @param selected the ids of the tests and set-up methods of its class that may run, if its
+ *     framework needs them
  */
-public record Target(TestId test, List<TestPath> earlier, Map<String, String> parameters) {
+public record Target(
+    TestId test, List<TestPath> earlier, Map<String, String> parameters, Set<String> selected) {
   /** Returns the earlier tests, followed by the test itself. */
   public List<TestPath> paths() {
     return Stream.concat(earlier.stream(), Stream.of(test.path())).toList();

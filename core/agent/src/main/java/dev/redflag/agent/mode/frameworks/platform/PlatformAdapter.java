@@ -106,7 +106,7 @@ public final class PlatformAdapter implements FrameworkAdapter {
         || Boolean.TRUE.equals(testSource(descriptor, features.extension::skipsMethod))) {
       return skip.invoke(null, "Redflag runs only one test in this JVM");
     }
-    if (isLeftOut(descriptor)) {
+    if (features.controls.isUnselected(PlatformNode.idOf(descriptor)) || isLeftOut(descriptor)) {
       return skip.invoke(null, "Redflag does not repeat it in this JVM");
     }
     // It is null if the platform is older than 1.7, or the engine's tests are not Java methods.

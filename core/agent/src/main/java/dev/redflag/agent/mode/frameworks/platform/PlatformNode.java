@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@code TestDescriptor} of any engine. */
@@ -70,8 +71,12 @@ public record PlatformNode(Object source) implements TestNode {
             : callAs(descriptor, DESCRIPTOR, "getUniqueId"));
   }
 
+  public static String idOf(Object descriptor) {
+    return Reflective.get(descriptor, "getUniqueId").toString();
+  }
+
   public static String engineOf(Object descriptor) {
-    String id = Reflective.get(descriptor, "getUniqueId").toString();
+    String id = idOf(descriptor);
     int start = id.lastIndexOf("[engine:") + "[engine:".length();
     return id.substring(start, id.indexOf(']', start));
   }
@@ -139,8 +144,35 @@ public record PlatformNode(Object source) implements TestNode {
   /** Returns the configuration parameters that are no system properties. */
   @Override
   public Map<String, String> parameters() {
+    return valuesOf(configuration());
+  }
+
+  /**
+   * Returns the configuration parameters of a launcher that are no system properties, or null if
+   * this version of the JUnit Platform hides them.
+   *
+   * @param adapter the launcher's {@code ExecutionListenerAdapter}
+   */
+  public static @Nullable Map<String, String> parametersOfLauncher(Object adapter) {
+    Object plan = Reflective.field(adapter, "testPlan");
+    if (plan == null) {
+      return null;
+    }
+    // Before version 1.8, only a field of the launcher's own subclass has them.
+    return Stream.of(
+            plan, Reflective.field(plan, "discoveryResult"), Reflective.field(plan, "root"))
+        .filter(
+            each ->
+                each != null
+                    && Reflective.declared(each.getClass(), "getConfigurationParameters", 0)
+                        != null)
+        .map(each -> valuesOf(Reflective.callDeclared(each, "getConfigurationParameters")))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static Map<String, String> valuesOf(@Nullable Object parameters) {
     Map<String, String> found = new HashMap<>();
-    Object parameters = configuration();
     if (parameters != null) {
       for (Object key : keysOf(parameters)) {
         if (orNull(Reflective.call(parameters, "get", key)) instanceof String value

@@ -54,9 +54,19 @@ public final class TestNgAdapter implements FrameworkAdapter {
             unobserved(
                 t -> {
                   TestNgInvocation test = TestNgInvocation.of(event.arguments());
-                  return features.controls.skips(
-                      test.testClass().getName() + '#' + test.methodName());
+                  return isUnselected(
+                          features, test.testClass(), TestNgNode.javaMethodOf(test.method()))
+                      || features.controls.skips(
+                          test.testClass().getName() + '#' + test.methodName());
                 }));
+  }
+
+  /** TestNG's engine for the JUnit Platform applies the filters of the build itself. */
+  private static boolean isUnselected(
+      TestFeatures features, Class<?> type, @Nullable Method method) {
+    return !features.onPlatform
+        && method != null
+        && features.controls.isUnselected(TestNgContext.idOf(type, method));
   }
 
   /** A listener that has not seen the start of a skipped test must not see its end. */
@@ -82,25 +92,27 @@ public final class TestNgAdapter implements FrameworkAdapter {
 
   /**
    * Returns true if an event of the point {@code TESTNG_INVOKE} calls the set-up or the tear-down
-   * of a test or a class that is skipped.
+   * of a test or a class that is skipped, or one that the build has not selected.
    */
   public static boolean configuresSkipped(TestFeatures features, Event event) {
-    return features.controls.maySkipByName()
-        && Boolean.TRUE.equals(
-            unobserved(
-                t ->
-                    configuresSkipped(
-                        features.controls, (Method) event.argument(0), event.arguments()[1])));
+    return Boolean.TRUE.equals(
+        unobserved(
+            t -> configuresSkipped(features, (Method) event.argument(0), event.arguments()[1])));
   }
 
   private static boolean configuresSkipped(
-      TestControls controls, Method method, @Nullable Object instance) {
-    if (TestNgNode.hasAnnotation(method, "(Before|After)Method")) {
+      TestFeatures features, Method method, @Nullable Object instance) {
+    if (!TestNgNode.hasAnnotation(method, "(Before|After)\\w+")) {
+      return false;
+    } else if (isUnselected(
+        features, instance == null ? method.getDeclaringClass() : instance.getClass(), method)) {
+      return true;
+    } else if (TestNgNode.hasAnnotation(method, "(Before|After)Method")) {
       return isSkipping.get() != null;
     }
     return instance != null
         && TestNgNode.hasAnnotation(method, "(Before|After)Class")
-        && controls.skips(instance.getClass().getName());
+        && features.controls.skips(instance.getClass().getName());
   }
 
   /** Follows the thread's current result, and returns true if a test has started. */
@@ -154,11 +166,12 @@ public final class TestNgAdapter implements FrameworkAdapter {
     Method declared = TestNgNode.javaMethodOf(method);
     boolean isBaseDisabled =
         declared != null && features.controls.isDisabled(declared.getDeclaringClass(), declared);
-    return features.controls.trySkip(
-        (declared != null && isBaseDisabled)
-            ? declared.getDeclaringClass()
-            : TestNgNode.classOf(method),
-        declared);
+    return isUnselected(features, TestNgNode.classOf(method), declared)
+        || features.controls.trySkip(
+            (declared != null && isBaseDisabled)
+                ? declared.getDeclaringClass()
+                : TestNgNode.classOf(method),
+            declared);
   }
 
   /** Finishes the running method, and returns its result, which a finding may have changed. */
@@ -170,9 +183,13 @@ public final class TestNgAdapter implements FrameworkAdapter {
     AssertionError error = null;
     if (running != null) {
       Object own = running.source();
+      // A test that the agent has left out has neither passed nor failed.
+      boolean hasResult =
+          TestNgNode.isOfTest(own)
+              && !(features.controls.maySkipByName()
+                  && isOwnSkip(callAs(own, RESULT, "getThrowable")));
       error =
-          features.tracker.finish(
-              t, t, TestNgNode.isOfTest(own) ? Result.of(TestNgNode.hasPassed(own)) : null);
+          features.tracker.finish(t, t, hasResult ? Result.of(TestNgNode.hasPassed(own)) : null);
     }
     boolean failed = Objects.equals(callAs(result, RESULT, "getStatus"), TestNgNode.FAILURE);
     Object thrown = callAs(result, RESULT, "getThrowable");

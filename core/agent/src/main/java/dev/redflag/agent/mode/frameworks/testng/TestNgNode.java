@@ -12,11 +12,12 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -116,14 +117,26 @@ public record TestNgNode(Object source) implements TestNode {
 
   @Override
   public Map<String, String> parameters() {
-    Map<String, String> found = new HashMap<>();
+    return result().map(result -> TestNgContext.of(result).parameters()).orElse(Map.of());
+  }
+
+  @Override
+  public Set<String> selectedInClass() {
+    return result().map(TestNgContext::selectedInClassOf).orElse(Set.of());
+  }
+
+  /** On the JUnit Platform, only the thread knows TestNG's own result. */
+  private Optional<Object> result() {
     if (Reflective.declared(source.getClass(), "getTestContext", 0) != null) {
-      // Reflection on the test's context would need Guice, which is optional.
-      Object xml = Reflective.get(Reflective.get(source, "getTestClass"), "getXmlTest");
-      ((Map<?, ?>) Reflective.get(xml, "getAllParameters"))
-          .forEach((key, value) -> found.put(String.valueOf(key), String.valueOf(value)));
+      return Optional.of(source);
     }
-    return found;
+    try {
+      Method current =
+          Reflective.type(source, "org.testng.Reporter").getMethod("getCurrentTestResult");
+      return Optional.ofNullable(Reflective.invoke(current, null));
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("cannot read the current result of TestNG", e);
+    }
   }
 
   @Override
@@ -146,7 +159,7 @@ public record TestNgNode(Object source) implements TestNode {
   }
 
   /** Returns true if a method has an annotation of TestNG whose simple name matches a pattern. */
-  public static boolean hasAnnotation(Method method, String pattern) {
+  public static boolean hasAnnotation(Executable method, String pattern) {
     return Stream.of(method.getAnnotations())
         .anyMatch(
             annotation ->

@@ -1,0 +1,35 @@
+package dev.redflag.launch;
+
+import dev.redflag.analysis.finding.Printable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * What a launcher runs: only the tests and set-up methods that an earlier run has selected. A
+ * launcher therefore needs to know none of the filters of a build.
+ *
+ * @param containers the outermost classes, in their order; the JUnit Platform also takes unique ids
+ * @param parameters the framework's settings in the earlier run
+ * @param ids the {@linkplain #normalize normalized} ids of everything that may run
+ * @param suiteSetUps the classes that set up the whole suite with other settings
+ */
+public record TestSelection(
+    List<String> containers,
+    Map<String, String> parameters,
+    Set<String> ids,
+    List<TestSelection> suiteSetUps) {
+  private static final Pattern ADDRESS =
+      Pattern.compile("@\\p{XDigit}{5,16}\\b|(?<=\\$\\$Lambda)(\\$\\d+)?(/|%2F)(0x)?\\p{XDigit}+");
+
+  /** Returns an id in one line, without the addresses of objects, which differ between JVMs. */
+  public static String normalize(String id) {
+    return ADDRESS.matcher(Printable.wellFormed(id)).replaceAll("").replaceAll("\\p{Cntrl}", " ");
+  }
+
+  /** Returns true if the test, the container or the set-up method with this id may run. */
+  public boolean includes(String id) {
+    return ids.contains(normalize(id));
+  }
+}
