@@ -18,7 +18,7 @@ final class Maven {
   static final Map<String, String> ENVIRONMENT =
       Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
 
-  private static final Path REPOSITORY = Path.of("target/sample-repository").toAbsolutePath();
+  static final Path REPOSITORY = Path.of("target/sample-repository").toAbsolutePath();
   private static final Path SETTINGS = settings();
 
   private Maven() {}

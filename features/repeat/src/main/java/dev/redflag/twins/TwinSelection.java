@@ -64,11 +64,12 @@ public final class TwinSelection {
   }
 
   /**
-   * Reports that a framework is about to create the instance of a test.
+   * Reports that a framework is about to create the instance of a test, and returns true if it is
+   * to run as twins.
    *
    * @param hasObstacle whether the test runs once unless it is marked
    */
-  public void prepare(
+  public boolean prepare(
       Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
     String mark = Hidden.get(() -> markOf(type, method), "");
     if (isSelectedByOption(second.test()) || mark.equals(TWINS)) {
@@ -80,7 +81,9 @@ public final class TwinSelection {
                       || (mark.isEmpty() && hasObstacle.getAsBoolean()),
               true);
       rounds.prepare(runsOnce ? null : second);
+      return !runsOnce;
     }
+    return false;
   }
 
   /**
@@ -143,7 +146,7 @@ public final class TwinSelection {
     } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
       return "a static or constructor mock was opened before its set-up, and applies in one thread only";
     } else if (ThreadMocks.areUnreadable()) {
-      return "Redflag cannot see the static mocks of this Mockito version or mock maker";
+      return ThreadMocks.UNREADABLE;
     } else if (globalMocks.get(type)) {
       return "its class uses the global mocks of MockK, PowerMock or JMockit";
     }

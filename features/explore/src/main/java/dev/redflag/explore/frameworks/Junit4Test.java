@@ -1,5 +1,6 @@
 package dev.redflag.explore.frameworks;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import java.util.ArrayList;
@@ -56,10 +57,10 @@ final class Junit4Test implements Schedules.Test {
    */
   private static List<Object> findListeners(Object runner, Object notifier) {
     List<Object> found = new ArrayList<>();
-    if (Reflective.field(notifier, "listeners") instanceof Collection<?> listeners) {
+    if (LibraryField.NOTIFIER_LISTENERS.of(notifier) instanceof Collection<?> listeners) {
       for (Object wrapper : listeners) {
         Object listener =
-            Objects.requireNonNullElse(Reflective.field(wrapper, "listener"), wrapper);
+            Objects.requireNonNullElse(LibraryField.WRAPPED_LISTENER.of(wrapper), wrapper);
         if (listener.getClass().getPackageName().equals(runner.getClass().getPackageName())) {
           found.add(listener);
         }

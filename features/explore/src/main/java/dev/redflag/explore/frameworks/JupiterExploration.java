@@ -4,6 +4,7 @@ import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.platform.JupiterIds;
 import dev.redflag.agent.mode.frameworks.platform.JupiterTests;
 import dev.redflag.agent.mode.frameworks.platform.PlatformNode;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.explore.tests.ControlledTests;
@@ -69,8 +70,7 @@ final class JupiterExploration implements FrameworkAdapter {
   private void endClass(Object context) {
     if (tests.isBetweenRuns()) {
       // The engine's own context has no collector, and the getter of JUnit 6 throws in that case.
-      Object state = Reflective.field(context, "state");
-      Object collector = state == null ? null : Reflective.field(state, "throwableCollector");
+      Object collector = LibraryField.CONTEXT_FAILURES.of(LibraryField.CONTEXT_STATE.of(context));
       tests.onClassEnd(
           collector == null ? null : (Throwable) Reflective.call(collector, "getThrowable"));
     }

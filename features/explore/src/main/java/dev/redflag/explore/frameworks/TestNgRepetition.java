@@ -2,6 +2,7 @@ package dev.redflag.explore.frameworks;
 
 import dev.redflag.agent.mode.frameworks.testng.TestNgInvocation;
 import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -73,7 +74,7 @@ final class TestNgRepetition {
     this.arguments = arguments;
     Object method = TestNgInvocation.of(arguments).method();
     this.invocations =
-        Reflective.field(method, "m_currentInvocationCount") instanceof AtomicInteger count
+        LibraryField.INVOCATION_COUNT.of(method) instanceof AtomicInteger count
             ? count
             : new AtomicInteger();
     this.earlierInvocations = invocations.get();

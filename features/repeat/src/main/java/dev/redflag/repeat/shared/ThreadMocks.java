@@ -1,5 +1,7 @@
 package dev.redflag.repeat.shared;
 
+import dev.redflag.agent.mode.libraries.Library;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,16 +21,21 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
   public static final ThreadMocks NONE = new ThreadMocks(Map.of());
 
   public static final String MOCK_UTIL = "org.mockito.internal.util.MockUtil";
-  private static final List<String> TABLES =
-      List.of("mockedStatics", "mockedConstruction", "mockedSingletons");
+
+  /** Why a test is not repeated if its mocks {@linkplain #areUnreadable are unreadable}. */
+  public static final String UNREADABLE = Library.MOCKITO.unsupported() + " or its mock maker";
+
+  private static final List<LibraryField> TABLES =
+      List.of(
+          LibraryField.STATIC_MOCKS, LibraryField.CONSTRUCTION_MOCKS, LibraryField.SINGLETON_MOCKS);
 
   /** Returns the mocks of the current thread. */
   @SuppressWarnings("unchecked")
   public static ThreadMocks ofCurrentThread() {
     IdentityHashMap<Object, Map<Object, Object>> open = new IdentityHashMap<>(2);
     for (Object maker : makers()) {
-      for (String name : TABLES) {
-        Object local = Reflective.field(maker, name);
+      for (LibraryField field : TABLES) {
+        Object local = field.of(maker);
         if (local != null
             && Reflective.call(local, "get") instanceof Map<?, ?> table
             && !table.isEmpty()) {
@@ -50,12 +57,12 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
 
   /** Returns true if a mock maker can mock static methods or constructors, and lacks the table. */
   public static boolean hidesMocks(Object given) {
-    // Mockito 4's default maker declares both methods, but passes them to one that refuses them.
-    Object maker =
-        Objects.requireNonNullElse(Reflective.field(given, "subclassByteBuddyMockMaker"), given);
-    return (declares(maker, "createStaticMock") && Reflective.field(maker, TABLES.get(0)) == null)
+    // The default maker before Mockito 5 declares both methods, but passes them to one that refuses
+    // them.
+    Object maker = Objects.requireNonNullElse(LibraryField.SUBCLASS_MAKER.of(given), given);
+    return (declares(maker, "createStaticMock") && LibraryField.STATIC_MOCKS.of(maker) == null)
         || (declares(maker, "createConstructionMock")
-            && Reflective.field(maker, TABLES.get(1)) == null);
+            && LibraryField.CONSTRUCTION_MOCKS.of(maker) == null);
   }
 
   private static boolean declares(Object maker, String name) {
@@ -69,9 +76,7 @@ public record ThreadMocks(Map<Object, Map<Object, Object>> open) {
     for (Object constant : LibraryObjects.staticsOf(MOCK_UTIL)) {
       for (Object maker : constant instanceof Map<?, ?> all ? all.values() : List.of(constant)) {
         if (type != null && type.isInstance(maker)) {
-          makers.add(
-              Objects.requireNonNullElse(
-                  Reflective.field(maker, "inlineDelegateByteBuddyMockMaker"), maker));
+          makers.add(Objects.requireNonNullElse(LibraryField.INLINE_MAKER.of(maker), maker));
         }
       }
     }

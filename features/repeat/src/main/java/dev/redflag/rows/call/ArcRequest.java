@@ -1,5 +1,6 @@
 package dev.redflag.rows.call;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.rows.jdbc.CallOutcome;
@@ -18,10 +19,22 @@ import org.jspecify.annotations.Nullable;
  * @param beans the handles of the request's beans
  */
 record ArcRequest(@Nullable Object context, List<Object> beans) {
-  static ArcRequest ofCurrentThread() {
+  private static @Nullable Object activeContext() {
     Object container = LibraryObjects.callStatic("io.quarkus.arc.Arc", "container");
     Object context = container == null ? null : Reflective.get(container, "requestContext");
-    if (context == null || !Reflective.get(context, "isActive").equals(true)) {
+    return (context != null && Reflective.get(context, "isActive").equals(true)) ? context : null;
+  }
+
+  /** Returns true if the current thread has a request whose beans this class cannot find. */
+  static boolean isUnreadable() {
+    Object context = activeContext();
+    return context != null
+        && LibraryField.REQUEST_BEANS.of(Reflective.get(context, "getState")) == null;
+  }
+
+  static ArcRequest ofCurrentThread() {
+    Object context = activeContext();
+    if (context == null) {
       return new ArcRequest(null, List.of());
     }
     List<Object> beans = handlesOf(context);
@@ -34,13 +47,7 @@ record ArcRequest(@Nullable Object context, List<Object> beans) {
 
   /** Returns the store of the current context's beans. Older versions have a map. */
   private static Object storeOf(Object context) {
-    Object state = Reflective.get(context, "getState");
-    Object store = Reflective.field(state, "contextInstances");
-    store = store == null ? Reflective.field(state, "map") : store;
-    if (store == null) {
-      throw new LinkageError("this version of Quarkus is not supported");
-    }
-    return store;
+    return LibraryField.REQUEST_BEANS.require(Reflective.get(context, "getState"));
   }
 
   private static List<Object> handlesOf(Object context) {

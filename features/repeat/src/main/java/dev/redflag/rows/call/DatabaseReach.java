@@ -1,6 +1,6 @@
 package dev.redflag.rows.call;
 
-import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.repeat.shared.CodeRoles;
 import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.repeat.shared.ObjectFields;
@@ -232,7 +232,7 @@ public final class DatabaseReach {
     if (code == null || code.owner().isInterface()) {
       Object behind =
           Proxy.isProxyClass(target.getClass()) ? Proxy.getInvocationHandler(target) : target;
-      Object session = Objects.requireNonNullElse(Reflective.field(behind, "sqlSession"), behind);
+      Object session = Objects.requireNonNullElse(LibraryField.MAPPER_SESSION.of(behind), behind);
       holdsSession |= SESSIONS.stream().anyMatch(type -> Proxies.isA(session, type));
       usesDatabase |= extendsAccess(behind.getClass());
       startsOwnTransaction |= SpringTransactions.suspends(behind);

@@ -1,5 +1,6 @@
 package dev.redflag.rows.call;
 
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.roles.MethodPurposes;
@@ -274,7 +275,9 @@ public final class ServiceCall {
     } else if (Thread.currentThread().getName().startsWith("vert.x-eventloop")) {
       return "it runs on an event loop, which must not wait for a rehearsal";
     } else if (ThreadMocks.areUnreadable()) {
-      return "Redflag cannot see the static mocks of this Mockito version or mock maker";
+      return ThreadMocks.UNREADABLE;
+    } else if (ArcRequest.isUnreadable()) {
+      return Library.QUARKUS.unsupported();
     }
     try {
       ArgumentCopies copies = new ArgumentCopies(roles);

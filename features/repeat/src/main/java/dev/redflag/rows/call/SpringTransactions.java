@@ -3,6 +3,7 @@ package dev.redflag.rows.call;
 import static dev.redflag.repeat.shared.LibraryObjects.callStatic;
 import static dev.redflag.repeat.shared.SpringBindings.TRANSACTIONS;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.repeat.shared.SpringBindings;
@@ -44,7 +45,7 @@ record SpringTransactions(
     return new SpringTransactions(
         sessions,
         Boolean.TRUE.equals(callStatic(TRANSACTIONS, "isActualTransactionActive")),
-        ofTest == null ? null : Reflective.field(ofTest, "transactionManager"));
+        ofTest == null ? null : LibraryField.TEST_TRANSACTION_MANAGER.of(ofTest));
   }
 
   /** Returns true for an annotation or a template that suspends a transaction which is open. */

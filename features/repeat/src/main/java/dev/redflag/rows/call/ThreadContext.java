@@ -1,5 +1,6 @@
 package dev.redflag.rows.call;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.LibraryObjects;
 import dev.redflag.repeat.shared.SpringBindings;
@@ -74,7 +75,7 @@ record ThreadContext(
   private static void addRequestScopes(Map<ThreadLocal<Object>, @Nullable Object> values) {
     for (String holder : RESTEASY_HOLDERS) {
       for (Object constant : LibraryObjects.staticsOf(holder)) {
-        if (Reflective.field(constant, "local") instanceof ThreadLocal<?> local
+        if (LibraryField.REQUEST_STACK.of(constant) instanceof ThreadLocal<?> local
             && local.get() instanceof List<?> stack) {
           values.put((ThreadLocal<Object>) local, new ArrayList<>(stack));
         }

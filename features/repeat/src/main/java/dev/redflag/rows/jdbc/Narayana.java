@@ -1,5 +1,6 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.repeat.shared.LibraryObjects;
@@ -42,7 +43,9 @@ public final class Narayana {
 
   /** Returns the number of resources that a transaction has enlisted. */
   static int resourcesOf(Object transaction) {
-    return Reflective.field(transaction, "_resources") instanceof Map<?, ?> map ? map.size() : 0;
+    return LibraryField.ENLISTED_RESOURCES.of(transaction) instanceof Map<?, ?> map
+        ? map.size()
+        : 0;
   }
 
   /**
@@ -51,7 +54,7 @@ public final class Narayana {
   public static List<Object> attachments() {
     Object transaction = transaction();
     return (transaction != null
-            && Reflective.field(transaction, "_txLocalResources") instanceof Map<?, ?> map)
+            && LibraryField.TRANSACTION_ATTACHMENTS.of(transaction) instanceof Map<?, ?> map)
         ? map.values().stream().filter(Objects::nonNull).<Object>map(value -> value).toList()
         : List.of();
   }

@@ -1,5 +1,6 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.Hidden;
 import java.sql.Connection;
@@ -115,7 +116,7 @@ final class ProgramStatements {
 
   /** Notes a write through an interface of the driver, whose connection is a field. */
   void onOwnInterface(Object receiver) throws SQLException {
-    if (Reflective.field(receiver, "connection") instanceof Connection connection) {
+    if (LibraryField.COPY_CONNECTION.of(receiver) instanceof Connection connection) {
       noteUse(connection);
     }
     onWrite.accept("");

@@ -3,8 +3,10 @@ package dev.redflag.twins.frameworks;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.Hidden;
+import dev.redflag.repeat.shared.ObjectFields;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
@@ -15,7 +17,11 @@ import dev.redflag.twins.round.Rounds;
 import dev.redflag.twins.round.SecondInstance;
 import dev.redflag.twins.round.Twin;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of JUnit 3 and 4. */
@@ -25,10 +31,10 @@ final class Junit4Twins implements TwinAdapter.Part {
   /**
    * Mockito's runner keeps the running test in this field, and creates no mocks while it is set.
    */
-  private static final String MOCKITO_LISTENER = "mockitoTestListener";
-
   private final TwinSelection selection;
+
   private final Rounds rounds;
+  private final SecondArguments arguments;
   private final TestFeatures features;
 
   /** The second twin's statement, for the test that the current thread prepares. */
@@ -38,6 +44,7 @@ final class Junit4Twins implements TwinAdapter.Part {
   Junit4Twins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
+    this.arguments = new SecondArguments(rounds.roles());
     this.features = features;
   }
 
@@ -90,19 +97,61 @@ final class Junit4Twins implements TwinAdapter.Part {
   }
 
   private void onPrepare(Object runner, Object method) {
-    SecondInstance second = secondStatementOf(runner, method);
+    AtomicReference<Object> own = new AtomicReference<>(runner);
+    SecondInstance second = secondStatementOf(own, method);
     secondStatements.set(second);
-    selection.prepare(
+    if (selection.prepare(
         classOf(runner),
         (Method) Reflective.get(method, "getMethod"),
         second,
-        () -> countsStatements(runner));
+        () -> countsStatements(runner))) {
+      Object copy = withOwnArguments(runner);
+      Hidden.run(() -> own.set(copy));
+    }
   }
 
-  private static SecondInstance secondStatementOf(Object runner, Object method) {
+  /**
+   * Returns a copy of a parameterized runner with the second twin's arguments, or else the runner.
+   */
+  private Object withOwnArguments(Object runner) {
+    if (!(LibraryField.RUNNER_ARGUMENTS.of(runner) instanceof Object[] first)) {
+      return runner;
+    }
+    // Only the default name shows the index for certain.
+    String name = String.valueOf(LibraryField.RUNNER_NAME.of(runner));
+    int index =
+        name.matches("\\[\\d{1,9}]") ? Integer.parseInt(name.substring(1, name.length() - 1)) : -1;
+    Class<?> type = classOf(runner);
+    Object second =
+        arguments.rowLike(first, index, type, () -> rowsOf(type), row -> (Object[]) row);
+    if (second == null) {
+      return runner;
+    }
+    Object copy = ObjectFields.shallowCopy(runner);
+    LibraryField.RUNNER_ARGUMENTS.set(copy, second);
+    return copy;
+  }
+
+  private static List<?> rowsOf(Class<?> type) {
+    return Stream.of(type.getMethods())
+        .filter(
+            method ->
+                Stream.of(method.getAnnotations())
+                    .anyMatch(
+                        mark ->
+                            mark.annotationType()
+                                .getName()
+                                .equals("org.junit.runners.Parameterized$Parameters")))
+        .findFirst()
+        .<List<?>>map(method -> SecondArguments.rowsOf(Reflective.invoke(method, null)))
+        .orElse(List.of());
+  }
+
+  private static SecondInstance secondStatementOf(AtomicReference<Object> runner, Object method) {
+    Supplier<Object> own = () -> Objects.requireNonNull(Hidden.call(runner::get));
     return new SecondInstance(
-        classOf(runner).getName() + '#' + Reflective.get(method, "getName"),
-        () -> Objects.requireNonNull(Reflective.callDeclared(runner, "methodBlock", method)));
+        classOf(own.get()).getName() + '#' + Reflective.get(method, "getName"),
+        () -> Objects.requireNonNull(Reflective.callDeclared(own.get(), "methodBlock", method)));
   }
 
   /** Returns true for a runner that takes the next arguments whenever it builds a statement. */
@@ -119,7 +168,7 @@ final class Junit4Twins implements TwinAdapter.Part {
     Class<?> type = classOf(runner);
     SecondInstance second =
         Objects.requireNonNullElseGet(
-            secondStatements.get(), () -> secondStatementOf(runner, method));
+            secondStatements.get(), () -> secondStatementOf(new AtomicReference<>(runner), method));
     secondStatements.remove();
     String name = second.test();
     Mode mode =
@@ -133,7 +182,7 @@ final class Junit4Twins implements TwinAdapter.Part {
     }
     Twin.Script twins =
         () -> {
-          Object listener = Reflective.field(runner, MOCKITO_LISTENER);
+          Object listener = LibraryField.RUNNER_LISTENER.of(runner);
           try {
             selection.run(
                 name,
@@ -141,39 +190,34 @@ final class Junit4Twins implements TwinAdapter.Part {
                 () -> Reflective.call(statement, "evaluate"),
                 () -> runSecond(runner, second));
           } finally {
-            Reflective.set(runner, MOCKITO_LISTENER, listener);
+            LibraryField.RUNNER_LISTENER.set(runner, listener);
           }
         };
     return Reflective.type(runner, INVOKE_METHOD).getConstructors()[0].newInstance(method, twins);
   }
 
   private static void runSecond(Object runner, SecondInstance second) {
-    Reflective.set(runner, MOCKITO_LISTENER, null);
+    LibraryField.RUNNER_LISTENER.set(runner, null);
     Reflective.call(second.take(), "evaluate");
   }
 
   /** Evaluates an {@code InvokeMethod}, and returns false if it has nothing to do with twins. */
   private boolean tryInvoke(Object statement) throws Throwable {
-    Object target = fieldOf(statement, "target", "fTarget");
+    Object target = LibraryField.INVOKED_INSTANCE.of(statement);
     if (target instanceof Twin.Script twins) {
       twins.run();
       return true;
     } else if (!rounds.isInTwin()) {
       return false;
     }
-    Object method = Objects.requireNonNull(fieldOf(statement, "testMethod", "fTestMethod"));
+    Object method = LibraryField.INVOKED_METHOD.require(statement);
     rounds.runBody(() -> Reflective.call(method, "invokeExplosively", target, new Object[0]));
     return true;
   }
 
-  private static @Nullable Object fieldOf(Object statement, String name, String nameBefore412) {
-    Object value = Reflective.field(statement, name);
-    return value == null ? Reflective.field(statement, nameBefore412) : value;
-  }
-
   /** Runs a JUnit 3 test as twins, and returns false if JUnit must run it itself. */
   private boolean tryRunJunit3(Object test) throws Throwable {
-    String methodName = String.valueOf(Reflective.field(test, "fName"));
+    String methodName = String.valueOf(LibraryField.CASE_NAME.of(test));
     String name = test.getClass().getName() + '#' + methodName;
     Mode mode =
         selection.decide(

@@ -5,7 +5,9 @@ import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.frameworks.platform.JupiterIds;
 import dev.redflag.agent.mode.frameworks.platform.JupiterTests;
 import dev.redflag.agent.mode.frameworks.platform.PlatformNode;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
+import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.twins.TwinSelection;
 import dev.redflag.twins.TwinSelection.Mode;
 import dev.redflag.twins.round.Rounds;
@@ -14,22 +16,28 @@ import dev.redflag.twins.round.Twin;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the tests of JUnit 5 and 6. The first twin has the context that the engine has prepared. */
 final class JupiterTwins implements TwinAdapter.Part {
+  /** The second twin's context, and the descriptor with its arguments. */
+  private record Second(SecondInstance context, AtomicReference<Object> descriptor) {}
+
+  private final SecondArguments arguments;
   private final TwinSelection selection;
   private final Rounds rounds;
   private final TestFeatures features;
 
   /** The second twin's context, for the test that the current thread has prepared. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
-  private final ThreadLocal<@Nullable SecondInstance> secondContexts = new ThreadLocal<>();
+  private final ThreadLocal<@Nullable Second> secondContexts = new ThreadLocal<>();
 
   JupiterTwins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
     this.features = features;
+    this.arguments = new SecondArguments(rounds.roles());
   }
 
   @Override
@@ -37,6 +45,9 @@ final class JupiterTwins implements TwinAdapter.Part {
       throws Throwable {
     switch (event.point()) {
       case PLATFORM_FINISHED -> {
+        if (observes && Reflective.get(event.argument(0), "isTest").equals(false)) {
+          arguments.clear();
+        }
         return acts ? excuse(event.argument(0), event.value()) : event.value();
       }
       case JUPITER_PREPARE -> {
@@ -61,18 +72,26 @@ final class JupiterTwins implements TwinAdapter.Part {
   private void onPrepare(Object descriptor, Object parentContext) {
     Class<?> type = (Class<?>) Reflective.get(descriptor, "getTestClass");
     Method method = (Method) Reflective.get(descriptor, "getTestMethod");
+    AtomicReference<Object> own = new AtomicReference<>(descriptor);
     SecondInstance second =
         new SecondInstance(
             type.getName() + '#' + method.getName(),
-            () -> Reflective.get(descriptor, "prepare", parentContext));
-    secondContexts.set(second);
-    selection.prepare(type, method, second, () -> needsExclusiveAccess(descriptor));
+            () -> Reflective.get(descriptorOf(own), "prepare", parentContext));
+    secondContexts.set(new Second(second, own));
+    if (selection.prepare(type, method, second, () -> needsExclusiveAccess(descriptor))) {
+      Object copy = JupiterArguments.ownDescriptor(descriptor, parentContext, arguments);
+      Hidden.run(() -> own.set(copy));
+    }
+  }
+
+  private static Object descriptorOf(AtomicReference<Object> own) {
+    return Objects.requireNonNull(Hidden.call(own::get));
   }
 
   /** Runs a test as twins, and returns false if the engine must run it itself. */
   private boolean tryRun(Object descriptor, Object context, @Nullable Object executor)
       throws Throwable {
-    SecondInstance second = secondContexts.get();
+    Second second = secondContexts.get();
     secondContexts.remove();
     if (!Reflective.get(descriptor, "isTest").equals(true)) {
       return false;
@@ -101,7 +120,9 @@ final class JupiterTwins implements TwinAdapter.Part {
           name,
           mode,
           () -> runFirst(descriptor, context, executor),
-          () -> JupiterTests.runAndCleanUp(descriptor, second.take(), executor));
+          () ->
+              JupiterTests.runAndCleanUp(
+                  descriptorOf(second.descriptor), second.context.take(), executor));
     }
     return true;
   }
@@ -111,7 +132,7 @@ final class JupiterTwins implements TwinAdapter.Part {
     try {
       JupiterTests.runPrepared(descriptor, context, executor);
     } finally {
-      Reflective.set(Reflective.get(context, "getThrowableCollector"), "throwable", null);
+      LibraryField.COLLECTED_FAILURE.set(Reflective.get(context, "getThrowableCollector"), null);
     }
   }
 

@@ -52,10 +52,25 @@ final class TestNgTwins implements TwinAdapter.Part {
     }
   }
 
+  /** A call of a data provider. Each is another source, even with equal arguments. */
+  private static final class Provider {
+    final Supplier<List<?>> again;
+
+    Provider(Method method, @Nullable Object instance, @Nullable Object[] arguments) {
+      again = () -> SecondArguments.rowsOf(Reflective.invoke(method, instance, arguments));
+    }
+  }
+
   private static final int HAS_SKIPS = 2;
 
   private final TwinSelection selection;
   private final Rounds rounds;
+  private final SecondArguments secondArguments;
+
+  /** The latest data provider that the thread has called, if it returns an array. */
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
+  private final ThreadLocal<@Nullable Provider> provider = new ThreadLocal<>();
+
   private final TestFeatures features;
 
   /** A timeout runs a method in a new thread, which inherits the test. */
@@ -69,6 +84,7 @@ final class TestNgTwins implements TwinAdapter.Part {
   TestNgTwins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
+    this.secondArguments = new SecondArguments(rounds.roles());
     this.features = features;
   }
 
@@ -90,6 +106,13 @@ final class TestNgTwins implements TwinAdapter.Part {
       }
       case TESTNG_INVOKE -> {
         Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];
+        if (event.argument(0) instanceof Method method
+            && TestNgNode.hasAnnotation(method, "DataProvider")) {
+          provider.set(
+              method.getReturnType().isArray()
+                  ? new Provider(method, event.arguments()[1], values)
+                  : null);
+        }
         return TestNgAdapter.configuresSkipped(features, event)
             ? event.passed()
             : invoke((Method) event.argument(0), event.arguments()[1], values);
@@ -115,7 +138,7 @@ final class TestNgTwins implements TwinAdapter.Part {
     if (mode == Mode.ONCE) {
       return original.get();
     }
-    Test test = new Test(name, method, mode == Mode.STRICT);
+    Test test = new Test(name, method, mode == Mode.STRICT, secondRowOf(invocation));
     running.set(test);
     try {
       return original.get();
@@ -123,6 +146,15 @@ final class TestNgTwins implements TwinAdapter.Part {
       running.remove();
       test.finish();
     }
+  }
+
+  private Object @Nullable [] secondRowOf(TestNgInvocation invocation) {
+    Provider latest = provider.get();
+    return (latest != null && invocation.values() instanceof Object[] first)
+        ? (Object[])
+            secondArguments.rowLike(
+                first, invocation.index(), latest, latest.again::get, row -> (Object[]) row)
+        : null;
   }
 
   /** Takes TestNG's call of a method, and returns false if TestNG must make it itself. */
@@ -186,7 +218,10 @@ final class TestNgTwins implements TwinAdapter.Part {
     private volatile @Nullable Throwable failure;
     private volatile @Nullable Throwable expected;
 
-    Test(String name, Method method, boolean strict) {
+    private final Object @Nullable [] secondRow;
+
+    Test(String name, Method method, boolean strict, Object @Nullable [] secondRow) {
+      this.secondRow = secondRow;
       this.name = name;
       this.method = method;
       this.strict = strict;
@@ -195,8 +230,11 @@ final class TestNgTwins implements TwinAdapter.Part {
     /** Returns what the test method is to throw, if anything. */
     @Nullable Throwable runBodies(Call body, Object instance) throws ReflectiveOperationException {
       Object second = secondInstanceOf(instance);
-      Round started =
-          rounds.start(name, strict, () -> run(body, instance), () -> run(body, second));
+      Call own =
+          (secondRow != null && secondRow.length == body.arguments.size())
+              ? new Call(body.method, Arrays.<@Nullable Object>asList(secondRow))
+              : body;
+      Round started = rounds.start(name, strict, () -> run(body, instance), () -> run(own, second));
       round = started;
       failure = TwinFailures.worse(started.awaitBodies(), failure);
       Throwable failed = failure;

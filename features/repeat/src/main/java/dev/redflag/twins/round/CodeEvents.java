@@ -1,6 +1,6 @@
 package dev.redflag.twins.round;
 
-import dev.redflag.agent.tests.Reflective;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.instrument.roles.SharedByDesign.Intent;
 import dev.redflag.repeat.shared.Hidden;
 import dev.redflag.runtime.mode.twins.TwinEvents;
@@ -180,8 +180,8 @@ public final class CodeEvents implements TwinEvents {
   }
 
   private static boolean isSpy(Object settings) {
-    return Reflective.field(settings, "spiedInstance") != null
-        || (Reflective.field(settings, "defaultAnswer") instanceof Enum<?> answer
+    return LibraryField.SPIED_INSTANCE.of(settings) != null
+        || (LibraryField.DEFAULT_ANSWER.of(settings) instanceof Enum<?> answer
             && answer.name().equals("CALLS_REAL_METHODS"));
   }
 

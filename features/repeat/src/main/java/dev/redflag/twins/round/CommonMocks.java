@@ -1,5 +1,6 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.shared.ObjectFields;
 import java.util.ArrayList;
@@ -132,8 +133,8 @@ public final class CommonMocks {
   }
 
   private static int countStubs(Object handler) {
-    Object container = Reflective.field(handler, "invocationContainer");
-    return (container != null && Reflective.field(container, "stubbed") instanceof List<?> stubs)
+    Object container = LibraryField.MOCK_INVOCATIONS.of(handler);
+    return (container != null && LibraryField.MOCK_STUBS.of(container) instanceof List<?> stubs)
         ? stubs.size()
         : 0;
   }

@@ -80,6 +80,11 @@ final class DoubleFlow {
           ".*\\.((set|write\\w*)Field(Value)?|setInternalState)"
               + "|java/lang/(reflect/(Field\\.set|Method\\.invoke)|invoke/(VarHandle\\.\\w*[sS]et\\w*|MethodHandle\\.invoke\\w*))");
 
+  private static final Pattern CONSTANT_TYPES =
+      Pattern.compile(
+          "Ljava/(lang/(String|Class|Boolean|Character|Byte|Short|Integer|Long|Float|Double)|(math|time)/.*"
+              + "|util/(Locale|UUID|Currency|regex/Pattern|concurrent/TimeUnit)|nio/(charset/Charset|file/Path)|net/UR[IL]|io/File);");
+
   /** An object whose class has no other supertypes cannot stand in for a collaborator. */
   private static final Set<String> VALUE_TYPES =
       Set.of(
@@ -473,7 +478,8 @@ final class DoubleFlow {
         hasMocks = true;
         return FRESH | MOCKED;
       } else if (method.name.equals("<init>")) {
-        boolean wrapsShared = (passed & SHARED) != 0 && !isLibrary(method.owner);
+        boolean wrapsShared =
+            (unionOfMutable(method, kinds) & SHARED) != 0 && !isLibrary(method.owner);
         hold(values.get(0), (passed & MOCKED) | (wrapsShared ? AROUND_SHARED : 0));
       }
       int usual =
@@ -520,7 +526,9 @@ final class DoubleFlow {
           method.getOpcode() != Opcodes.INVOKESTATIC
               && method.desc.endsWith(")L" + method.owner + ';');
       if (FACTORIES.matcher(method.name).matches() && !method.name.contains("If")) {
-        return FRESH | AROUND_SHARED | (usual & MOCKED);
+        // A factory that gets only new objects builds its product around those.
+        int parts = unionOfMutable(method, kinds) & ~MOCKED;
+        return FRESH | (parts == FRESH ? 0 : AROUND_SHARED) | (usual & MOCKED);
       }
       return (isFluent && method.owner.endsWith("Builder")) ? kinds.get(0) : usual;
     }
@@ -566,6 +574,20 @@ final class DoubleFlow {
       }
       return null;
     }
+  }
+
+  /**
+   * Returns the kinds of a call's arguments, without its receiver and those that hold no double.
+   */
+  private static int unionOfMutable(MethodInsnNode method, List<Integer> kinds) {
+    Type[] types = Type.getArgumentTypes(method.desc);
+    int union = 0;
+    for (int i = 0; i < types.length; i++) {
+      if (!CONSTANT_TYPES.matcher(types[i].getDescriptor()).matches()) {
+        union |= kinds.get(kinds.size() - types.length + i);
+      }
+    }
+    return union;
   }
 
   private static int union(List<Integer> kinds, int from) {

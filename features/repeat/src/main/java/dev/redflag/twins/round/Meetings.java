@@ -54,7 +54,7 @@ final class Meetings {
   private final Twin first;
   private final Twin second;
   private final Rounds rounds;
-  private final @Nullable Turns turns;
+  private final @Nullable SessionTurns turns;
 
   /** By site, the number of tests that have reached it. Guarded by this object, like the rest. */
   private final char[] attempts;
@@ -65,7 +65,7 @@ final class Meetings {
   private int timeoutsOfOthers;
 
   /** Creates the meetings of two twins, given their turns if only one may run at a time. */
-  Meetings(Twin first, Twin second, Rounds rounds, @Nullable Turns turns) {
+  Meetings(Twin first, Twin second, Rounds rounds, @Nullable SessionTurns turns) {
     this.turns = turns;
     this.first = first;
     this.second = second;
@@ -82,8 +82,8 @@ final class Meetings {
   @SuppressWarnings("ThreadPriorityCheck") // The other twin may need this core.
   void arrive(int site) {
     Twin other = otherTwin();
-    Turns own = other == null ? null : turns;
-    if (own != null && isDue(attempts[site]) && !Turns.maySwitch()) {
+    SessionTurns own = other == null ? null : turns;
+    if (own != null && isDue(attempts[site]) && !SessionTurns.maySwitch()) {
       TwinSites.close(site);
       return;
     }

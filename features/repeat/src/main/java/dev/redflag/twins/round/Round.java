@@ -58,7 +58,7 @@ public final class Round {
   /** The twin whose set-up has failed or blocked. Set once, under this monitor. */
   private volatile @Nullable Twin replaced;
 
-  private volatile @Nullable Turns turns;
+  private volatile @Nullable SessionTurns turns;
 
   /** Whether both twins have reached the test method in step. Set once, under this monitor. */
   private volatile boolean overlapped;
@@ -209,11 +209,11 @@ public final class Round {
     if (twin.index == 1 && overlapped) {
       Hidden.run(first.mocksOfSetUp::applyInCurrentThread);
     }
-    withTurns(Turns::take);
+    withTurns(SessionTurns::take);
   }
 
-  private void withTurns(Consumer<Turns> step) {
-    Turns shared = turns;
+  private void withTurns(Consumer<SessionTurns> step) {
+    SessionTurns shared = turns;
     if (shared != null) {
       Hidden.run(() -> step.accept(shared));
     }
@@ -233,7 +233,7 @@ public final class Round {
     rounds.abandon(second.part);
     second = new Twin(1, test, twin -> run(twin, () -> standIn(twin, bindings, body)));
     second.stage = Twin.Stage.BODY;
-    turns = (bindings.hasTransaction() && rounds.hasTimeLimits) ? new Turns() : null;
+    turns = (bindings.hasTransaction() && rounds.hasTimeLimits) ? new SessionTurns() : null;
     meetings = new Meetings(first, second, rounds, turns);
     Hidden.run(instances::forgetPairs);
     overlap();
@@ -246,7 +246,7 @@ public final class Round {
     try {
       body.run();
     } finally {
-      withTurns(Turns::give);
+      withTurns(SessionTurns::give);
     }
   }
 
@@ -268,7 +268,7 @@ public final class Round {
   }
 
   private void endBody(Twin twin) {
-    withTurns(Turns::give);
+    withTurns(SessionTurns::give);
     Twin other = otherThan(twin);
     twin.stage = Twin.Stage.TEAR_DOWN;
     twin.worker = twin.thread;

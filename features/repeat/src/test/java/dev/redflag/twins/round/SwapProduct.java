@@ -1,6 +1,7 @@
 package dev.redflag.twins.round;
 
 import java.lang.reflect.Field;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -60,6 +61,12 @@ final class SwapProduct {
       return found.create();
     }
     return new Builder();
+  }
+
+  record Settings(Class<?> kind, Duration timeout, Builder parts) {}
+
+  static Settings settings() {
+    return new Settings(Mailer.class, Duration.ZERO, new Builder());
   }
 
   static Builder currentBuilder() {

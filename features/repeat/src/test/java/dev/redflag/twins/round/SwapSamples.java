@@ -178,6 +178,10 @@ final class SwapSamples {
     SwapProduct.builder().mailer(new Silent());
   }
 
+  void partOfObjectWithConstants() {
+    SwapProduct.settings().parts().mailer(mock);
+  }
+
   void fluentInterface() {
     SwapProduct.plugIn.newBuilder().named("a").setMailer(mock);
   }

@@ -55,6 +55,7 @@ class SwappedDoublesTest {
         "setterOfFixture",
         "setterOfBuiltObject",
         "builderOfPlugIn",
+        "partOfObjectWithConstants",
         "fluentInterface",
         "builderOfNestedFactories",
         "plainArgument",

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.agent.tests.Marks;
@@ -49,8 +50,8 @@ public record Junit4Node(Object source) implements TestNode {
 
   /** Notes the arguments with which a runner of JUnit 4 is about to run its tests. */
   static void onRunner(TestIds ids, Object runner) {
-    if (Reflective.field(runner, "parameters") instanceof Object[] arguments
-        && Reflective.field(runner, "name") instanceof String name) {
+    if (LibraryField.RUNNER_ARGUMENTS.of(runner) instanceof Object[] arguments
+        && LibraryField.RUNNER_NAME.of(runner) instanceof String name) {
       Object className = Reflective.get(Reflective.get(runner, "getTestClass"), "getName");
       ids.notes.put(className + name, Labels.ofArguments(arguments));
     }

@@ -3,10 +3,10 @@ package dev.redflag.agent.mode.frameworks.junit4;
 import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.runtime.race.Faults;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -105,9 +105,8 @@ record Junit4Skips(TestControls controls) {
     if (!suites.isInstance(suite)) {
       return;
     }
-    Field tests = suites.getDeclaredField("fTests");
-    tests.setAccessible(true);
-    for (Iterator<?> all = ((Collection<?>) tests.get(suite)).iterator(); all.hasNext(); ) {
+    for (Iterator<?> all = ((Collection<?>) LibraryField.SUITE_TESTS.require(suite)).iterator();
+        all.hasNext(); ) {
       Object test = all.next();
       Method method = Reflective.type(notifier, CASE).isInstance(test) ? methodOf(test) : null;
       if (method != null && controls.trySkip(test.getClass(), method)) {

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.frameworks.platform;
 
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestId;
@@ -36,18 +37,20 @@ public final class JupiterIds {
       return; // A filter has hidden some of its siblings.
     }
     String label =
-        Labels.of((String) Reflective.get(descriptor, "getDisplayName"), argumentsOf(descriptor));
+        Labels.of(
+            (String) Reflective.get(descriptor, "getDisplayName"),
+            Labels.ofArguments(argumentsOf(LibraryField.INVOCATION_CONTEXT.of(descriptor))));
     int number = ids.numberOf(siblings + label, position);
     ids.notes.put(
         position, keyOf(ids, parent) + "/[" + last.group(1) + ":" + label + "." + number + "]");
   }
 
-  private static String argumentsOf(Object descriptor) {
-    Object invocation = Reflective.field(descriptor, "invocationContext");
-    Object arguments = invocation == null ? null : Reflective.field(invocation, "arguments");
-    boolean wrapped = arguments != null && !(arguments instanceof Object[]);
-    return Labels.ofArguments(
-        (arguments != null && wrapped) ? Reflective.field(arguments, "all") : arguments);
+  /** Returns the arguments in the context of a parameterized test's invocation, if it is one. */
+  public static Object @Nullable [] argumentsOf(@Nullable Object invocation) {
+    Object arguments = LibraryField.INVOCATION_ARGUMENTS.of(invocation);
+    Object all =
+        arguments instanceof Object[] ? arguments : LibraryField.ALL_ARGUMENTS.of(arguments);
+    return all instanceof Object[] array ? array : null;
   }
 
   private static String keyOf(TestIds ids, Object descriptor) {

@@ -6,6 +6,7 @@ import static dev.redflag.agent.tests.TestTracker.unobserved;
 
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension;
@@ -95,7 +96,7 @@ public final class PlatformAdapter implements FrameworkAdapter {
    * null.
    */
   private @Nullable Object decideSkip(Object task, Object own) throws ReflectiveOperationException {
-    Object descriptor = Objects.requireNonNull(Reflective.field(task, "node"));
+    Object descriptor = LibraryField.TASK_NODE.require(task);
     if (!Reflective.type(own, PlatformNode.DESCRIPTOR).isInstance(descriptor)
         || Boolean.TRUE.equals(own.getClass().getMethod("isSkipped").invoke(own))) {
       return null;
@@ -118,9 +119,7 @@ public final class PlatformAdapter implements FrameworkAdapter {
       return skip.invoke(null, TestControls.REASON);
     }
     Runnable run =
-        () ->
-            JupiterTests.runPrepared(
-                descriptor, Objects.requireNonNull(Reflective.field(task, "context")), null);
+        () -> JupiterTests.runPrepared(descriptor, LibraryField.TASK_CONTEXT.require(task), null);
     return features.extension.replaces(node, run) ? new TestExtension.NotRun() : null;
   }
 

@@ -5,6 +5,7 @@ import static dev.redflag.agent.tests.Reflective.orNull;
 
 import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
 import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.FoundTest.Mark;
 import dev.redflag.agent.tests.Marks;
@@ -154,13 +155,12 @@ public record PlatformNode(Object source) implements TestNode {
    * @param adapter the launcher's {@code ExecutionListenerAdapter}
    */
   public static @Nullable Map<String, String> parametersOfLauncher(Object adapter) {
-    Object plan = Reflective.field(adapter, "testPlan");
+    Object plan = LibraryField.LAUNCHER_PLAN.of(adapter);
     if (plan == null) {
       return null;
     }
     // Before version 1.8, only a field of the launcher's own subclass has them.
-    return Stream.of(
-            plan, Reflective.field(plan, "discoveryResult"), Reflective.field(plan, "root"))
+    return Stream.of(plan, LibraryField.PLAN_DISCOVERY.of(plan))
         .filter(
             each ->
                 each != null
@@ -188,10 +188,9 @@ public record PlatformNode(Object source) implements TestNode {
   private @Nullable Object configuration() {
     Object cache =
         isKnownEarly()
-            ? Reflective.field(JupiterIds.methodDescriptor(source), "configuration")
+            ? LibraryField.DESCRIPTOR_CONFIGURATION.of(JupiterIds.methodDescriptor(source))
             : null;
-    Object delegate = cache == null ? null : Reflective.field(cache, "delegate");
-    return delegate == null ? null : Reflective.field(delegate, "configurationParameters");
+    return LibraryField.CONFIGURATION_PARAMETERS.of(LibraryField.CACHED_CONFIGURATION.of(cache));
   }
 
   /** Before version 1.9, the JUnit Platform cannot list its parameters. */
@@ -199,9 +198,9 @@ public record PlatformNode(Object source) implements TestNode {
     if (Reflective.declared(parameters.getClass(), "keySet", 0) != null) {
       return (Collection<?>) Reflective.get(parameters, "keySet");
     }
-    Object explicit = Reflective.field(parameters, "explicitConfigParams");
-    if (Reflective.field(parameters, "providers") instanceof List<?> all && !all.isEmpty()) {
-      explicit = Reflective.field(all.get(0), "val$configParams");
+    Object explicit = LibraryField.EXPLICIT_PARAMETERS.of(parameters);
+    if (LibraryField.PARAMETER_PROVIDERS.of(parameters) instanceof List<?> all && !all.isEmpty()) {
+      explicit = LibraryField.PROVIDED_PARAMETERS.of(all.get(0));
     }
     return explicit instanceof Map<?, ?> map ? map.keySet() : Set.of();
   }

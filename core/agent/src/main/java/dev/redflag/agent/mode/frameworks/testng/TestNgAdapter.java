@@ -6,6 +6,7 @@ import static dev.redflag.agent.tests.TestTracker.unobserved;
 
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
+import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension.Result;
@@ -71,7 +72,7 @@ public final class TestNgAdapter implements FrameworkAdapter {
 
   /** A listener that has not seen the start of a skipped test must not see its end. */
   private static boolean wasSkippedByAgent(Object invoker) throws ReflectiveOperationException {
-    Object result = Reflective.field(invoker, "m_testResult");
+    Object result = LibraryField.NOTIFIED_RESULT.of(invoker);
     return result != null && isOwnSkip(callAs(result, RESULT, "getThrowable"));
   }
 

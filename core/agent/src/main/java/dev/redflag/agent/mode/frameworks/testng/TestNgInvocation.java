@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method its {@code ITestNGMethod}
  * @param values the array of its arguments
+ * @param index that of their row in a data provider, or -1
  */
-public record TestNgInvocation(Object method, @Nullable Object values) {
+public record TestNgInvocation(Object method, @Nullable Object values, int index) {
   /**
    * Decodes the arguments of {@code invokeMethod}. TestNG 7 bundles them in one object, and early
    * versions of TestNG 6 pass the index of the instance before the method.
@@ -20,8 +21,13 @@ public record TestNgInvocation(Object method, @Nullable Object values) {
     int method = arguments[1] instanceof Integer ? 2 : 1;
     return first.getClass().getName().endsWith(".TestMethodArguments")
         ? new TestNgInvocation(
-            Reflective.get(first, "getTestMethod"), Reflective.call(first, "getParameterValues"))
-        : new TestNgInvocation(Objects.requireNonNull(arguments[method]), arguments[method + 1]);
+            Reflective.get(first, "getTestMethod"),
+            Reflective.call(first, "getParameterValues"),
+            (Integer) Reflective.get(first, "getParametersIndex"))
+        : new TestNgInvocation(
+            Objects.requireNonNull(arguments[method]),
+            arguments[method + 1],
+            arguments[method + 2] instanceof Integer row ? row : -1);
   }
 
   /**

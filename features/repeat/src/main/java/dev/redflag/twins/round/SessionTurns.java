@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Lets one twin run at a time while both use one transaction, whose session is not thread-safe.
  * They switch at meetings. Callers have the hooks off, so a switch is no happens-before edge.
  */
-final class Turns {
+final class SessionTurns {
   private static final Prefixes PERSISTENCE =
       Prefixes.of(
           "org.hibernate.",
