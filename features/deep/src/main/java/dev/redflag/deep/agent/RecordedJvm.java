@@ -2,17 +2,15 @@ package dev.redflag.deep.agent;
 
 import com.google.gson.Gson;
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.analysis.file.WholeFile;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.launch.JvmArguments;
+import dev.redflag.launch.JvmCommand;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,22 +18,18 @@ import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A test JVM of the ordinary run. Repetitions start a JVM like it, so that no build runs again. The
  * record may hold secrets, so its directory is private and temporary.
  *
- * @param java the executable
- * @param arguments the JVM's options and its class path, with an empty string for Redflag's agent
+ * @param command its options include the class path
  * @param properties the system properties before the test framework started
  * @param started when the agent started, in milliseconds since the epoch
  */
 public record RecordedJvm(
-    String java,
-    String agent,
-    List<String> arguments,
+    JvmCommand command,
     String directory,
     Map<String, String> environment,
     Map<String, String> properties,
@@ -52,33 +46,23 @@ public record RecordedJvm(
    */
   static RecordedJvm capture(String testClass, String classPath, Properties early, long started)
       throws IOException {
-    List<String> arguments = new ArrayList<>();
-    for (String argument : JvmArguments.all()) {
-      if (JvmArguments.loadsRedflag(argument)) {
-        arguments.add(""); // The order of agents decides what each of them sees.
-      } else if (JvmArguments.isShared(argument)
-          || argument.matches("(?s)-D(redflag\\.|java\\.io\\.tmpdir=).*")) {
-        arguments.add(argument);
-      }
-    }
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    if (hasAssertions(testClass, loader)) {
-      arguments.add(0, "-ea"); // Surefire enables them through the class loader.
-    }
-    arguments.addAll(List.of("-cp", JvmArguments.classPathOf(loader, expand(classPath))));
+    JvmCommand command =
+        JvmCommand.ofThisJvm(
+                option ->
+                    JvmArguments.isShared(option)
+                        || option.matches("(?s)-D(redflag\\.|java\\.io\\.tmpdir=).*"))
+            .with(
+                // Surefire enables assertions through the class loader.
+                hasAssertions(testClass, loader) ? List.of("-ea") : List.of(),
+                List.of("-cp", JvmArguments.classPathOf(loader, expand(classPath))));
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.keySet().removeAll(JvmArguments.VARIABLES);
     Map<String, String> properties = new HashMap<>();
     early.stringPropertyNames().forEach(name -> properties.put(name, early.getProperty(name, "")));
     properties.keySet().removeIf(OWN_PROPERTY.asMatchPredicate());
     return new RecordedJvm(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        JvmArguments.agentJar().toString(),
-        arguments,
-        Path.of("").toAbsolutePath().toString(),
-        environment,
-        properties,
-        started);
+        command, Path.of("").toAbsolutePath().toString(), environment, properties, started);
   }
 
   private static boolean hasAssertions(String testClass, @Nullable ClassLoader loader) {
@@ -125,18 +109,12 @@ public record RecordedJvm(
 
   /** Returns the process that follows the options and the plan in a private directory. */
   public ProcessBuilder builderFor(Path session) throws IOException {
-    String flag = AgentFlag.of(AgentFlag.usableJar(Path.of(agent), session), session);
-    List<String> words = new ArrayList<>(arguments);
-    int first = words.indexOf("");
-    words.removeIf(String::isEmpty);
-    words.add(Math.max(0, first), flag);
-    // Unlike a command line, a file is private and has room for any class path.
-    String text = words.stream().map(JvmArguments::quoted).collect(Collectors.joining("\n"));
-    Path file =
-        Files.write(
+    ProcessBuilder builder =
+        command.prepare(
+            session,
             session.resolve("arguments"),
-            text.getBytes(Charset.forName(System.getProperty("native.encoding", "UTF-8"))));
-    ProcessBuilder builder = new ProcessBuilder(java, "@" + file, "java.redflag.AgentMain");
+            option -> true,
+            List.of("java.redflag.AgentMain"));
     builder.environment().clear();
     builder.environment().putAll(environment);
     return builder.directory(new File(directory));

@@ -1,23 +1,20 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.launch.JvmArguments;
+import dev.redflag.launch.JvmCommand;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import jdk.internal.misc.VM;
 
 /**
  * How to start a JVM like this one, without what only one JVM may have.
@@ -74,39 +71,19 @@ public record WorkerCommand(
     new BuildLayout(layout.outputs(), null).writeTo(directory.path());
     Files.write(directory.input(), input);
     Files.createDirectory(directory.temporary());
-    List<String> command =
-        new ArrayList<>(
-            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     // A file has room for paths that are too long for a command line. No other argument is stored.
-    StringBuilder paths = new StringBuilder();
-    command.add("@" + directory.arguments());
-    List<String> arguments = arguments(directory);
-    int classPath =
-        main.indexOf("-cp") < 0 ? -1 : arguments.size() - main.size() + main.indexOf("-cp");
-    for (int i = 0; i < arguments.size(); i++) {
-      String argument = arguments.get(i);
-      boolean ofJvm = i < arguments.size() - main.size();
-      if ((classPath >= 0 && (i == classPath || i == classPath + 1))
-          || (ofJvm && PATH_ARGUMENT.matcher(argument).matches())) {
-        paths.append(JvmArguments.quoted(argument)).append('\n');
-      } else {
-        command.add(argument);
-      }
-    }
-    Charset charset = Charset.forName(System.getProperty("native.encoding"));
-    Files.write(directory.arguments(), paths.toString().getBytes(charset));
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder
-        .environment()
-        .keySet()
-        .removeIf(name -> JvmArguments.VARIABLES.contains(name) || isOption(name));
+    ProcessBuilder builder =
+        command(directory)
+            .prepare(
+                directory.path(), directory.arguments(), PATH_ARGUMENT.asMatchPredicate(), main);
+    builder.environment().keySet().removeIf(WorkerCommand::isOption);
     return builder.redirectErrorStream(true).redirectOutput(directory.log().toFile());
   }
 
   /** Returns the system properties that the worker gets through its standard input. */
   Map<String, String> allProperties() {
     Map<String, String> all = new HashMap<>();
-    for (String argument : VM.getRuntimeArguments()) {
+    for (String argument : JvmArguments.all()) {
       if (argument.startsWith("-D")
           && JvmArguments.isShared(argument)
           && !EARLY_PROPERTY.matcher(argument).matches()) {
@@ -123,39 +100,25 @@ public record WorkerCommand(
     return Stream.of(Option.values()).anyMatch(option -> option.variable().equals(variable));
   }
 
-  private List<String> arguments(WorkerDirectory directory) throws IOException {
-    Path agent = JvmArguments.agentJar();
-    // A search is too short for C2 to pay off. This comes first, so that the user's flags win.
-    List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
-    String flag = AgentFlag.of(AgentFlag.usableJar(agent, directory.path()), directory.path());
+  private static JvmCommand command(WorkerDirectory directory) {
     // A command line is public, so it holds the project's properties only if an agent may read
     // them.
     boolean hasOtherAgent =
-        Stream.of(VM.getRuntimeArguments())
+        JvmArguments.all().stream()
             .filter(JvmArguments::isShared)
             .anyMatch(
                 argument ->
                     argument.startsWith("-javaagent:") && !JvmArguments.loadsRedflag(argument));
-    for (String argument : VM.getRuntimeArguments()) {
-      boolean canWait =
-          argument.startsWith("-D")
-              && !hasOtherAgent
-              && !EARLY_PROPERTY.matcher(argument).matches();
-      boolean redflag = JvmArguments.loadsRedflag(argument);
-      if (redflag && !arguments.contains(flag)) {
-        arguments.add(flag); // The order of agents decides what each of them sees.
-      } else if (!redflag && !canWait && JvmArguments.isShared(argument)) {
-        arguments.add(argument);
-      }
-    }
-    if (!arguments.contains(flag)) {
-      arguments.add(flag);
-    }
-    arguments.add("-Djava.io.tmpdir=" + directory.temporary());
-    arguments.add("-Djdk.attach.allowAttachSelf=true"); // Mockito then starts no child process.
-    arguments.add(
-        "-XX:+PerfDisableSharedMem"); // A killed JVM would leave its arguments in that file.
-    arguments.addAll(main);
-    return arguments;
+    Predicate<String> canWait =
+        option ->
+            option.startsWith("-D") && !hasOtherAgent && !EARLY_PROPERTY.matcher(option).matches();
+    return JvmCommand.ofThisJvm(canWait.negate().and(JvmArguments::isShared))
+        .with(
+            List.of("-XX:TieredStopAtLevel=1"), // A search is too short for C2 to pay off.
+            List.of(
+                "-Djava.io.tmpdir=" + directory.temporary(),
+                "-Djdk.attach.allowAttachSelf=true", // Mockito then starts no child process.
+                "-XX:+PerfDisableSharedMem")); // A killed JVM would leave its arguments in that
+    // file.
   }
 }
