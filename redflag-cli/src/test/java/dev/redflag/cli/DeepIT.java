@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -203,7 +204,7 @@ class DeepIT {
     Outcome outcome = redflag("deep --total 15s --twins=false", "Stuck");
     assertThat(outcome.stderr())
         .containsPattern(
-            "at the end of the grace period, and were stopped after \\d+ s: ShopTests.Stuck#waits");
+            "Redflag stopped it at .*Stuck.waits\\(ShopTests.java:\\d+\\): ShopTests.Stuck#waits");
     assertThat(calls()).containsExactly("waits", "tear-down", "waits", "tear-down");
   }
 
@@ -226,12 +227,13 @@ class DeepIT {
         .hasSizeGreaterThan(1);
     assertThat(outcome.stderr())
         .containsPattern("outside loopback: .*#connects, .*#sendsADatagram, .*#usesAKeptConnection")
+        .contains("safe for 192.0.2.1, name it in the option allowed-hosts");
+    assertThat(report().notices().stream().map(Notice::text).collect(Collectors.joining()))
         .contains(
-            "they start a process: ShopTests$Effects#startsAProcess.",
-            "they failed in the ordinary run: ShopTests$Effects#fails.",
-            "not-repeated names them: ShopTests$Effects#isExcluded.",
-            "safe for 192.0.2.1, name it in the option allowed-hosts",
-            "No rehearsals, because no repeatable test uses a database.");
+            "they start a process: shop.ShopTests$Effects#startsAProcess.",
+            "they failed in the ordinary run: shop.ShopTests$Effects#fails.",
+            "not-repeated names them: shop.ShopTests$Effects#isExcluded.",
+            "no rehearsals, because no repeatable test uses a database.");
   }
 
   @Test
@@ -255,7 +257,7 @@ class DeepIT {
   void aRepetitionCannotReachAHostThatTheOrdinaryRunDidNotUse() throws IOException {
     Outcome outcome = redflag("deep", "LateMail", "Quiet");
     assertThat(calls()).containsOnly("tries").hasSizeGreaterThan(1);
-    assertThat(outcome.stderr()).contains("stopped their attempt to reach a host");
+    assertThat(outcome.stderr()).contains("stopped its attempt to reach a host");
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
   }
 

@@ -15,6 +15,7 @@ final class BuildEvents {
 
   static void listen(MavenSession session, TestExecutions tests, Runnable atEnd) {
     ExecutionListener next = session.getRequest().getExecutionListener();
+    ForkedModules forks = new ForkedModules();
     Object listener =
         Proxy.newProxyInstance(
             ExecutionListener.class.getClassLoader(),
@@ -25,7 +26,12 @@ final class BuildEvents {
                   case "mojoStarted" -> tests.started(event);
                   case "mojoSucceeded", "mojoFailed" -> tests.finished(event);
                   case "forkStarted" -> tests.onFork(event);
-                  case "sessionEnded" -> atEnd.run();
+                  case "forkedProjectStarted" -> forks.onStart(event.getProject());
+                  case "forkedProjectSucceeded" -> forks.onSuccess(event.getProject());
+                  case "sessionEnded" -> {
+                    atEnd.run();
+                    forks.addToSummary(session);
+                  }
                   default -> {}
                 }
               }

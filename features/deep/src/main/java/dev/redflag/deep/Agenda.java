@@ -35,7 +35,11 @@ final class Agenda {
   /** Adds the work of a step on a suite. */
   void add(Step step, OrdinaryRun origin) {
     origin.holders.values().forEach(holderMarks::addAll);
-    origin.repeatable().forEach(type -> tasks.addAll(Task.of(step, type, holderMarks)));
+    origin.repeatable().forEach(type -> add(Task.of(step, type, holderMarks)));
+  }
+
+  void add(List<Task> more) {
+    tasks.addAll(more);
   }
 
   /** Prefers the tests that reach the candidates of the scan. */
@@ -55,6 +59,16 @@ final class Agenda {
 
   List<Task> tasksOf(Step step) {
     return tasks.stream().filter(task -> task.step == step).toList();
+  }
+
+  /**
+   * Returns the tasks whose search the clock has cut short, those with the fewest searches first.
+   */
+  List<Task> cutShort(Predicate<Task> scope) {
+    return tasks.stream()
+        .filter(task -> task.cutShort > 0 && scope.test(task))
+        .sorted(Comparator.comparingInt(task -> task.searches))
+        .toList();
   }
 
   /** Returns the waiting tasks that cover something new, in the order of their gain per second. */

@@ -19,6 +19,7 @@ import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -57,15 +58,15 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
   }
 
-  String text(List<Notice> omissions) {
+  String text(List<Gap> omissions) {
     return digest(List.of(), omissions).text();
   }
 
-  Digest digest(List<String> coverage, List<Notice> omissions) {
+  Digest digest(List<String> coverage, List<Gap> omissions) {
     List<Result> bugs = Entries.of(run, policy, origins);
     List<String> remarks = new ArrayList<>();
     if (bugs.size() > MAX_ENTRIES) {
-      remarks.add("The report has " + (bugs.size() - MAX_ENTRIES) + " more.");
+      remarks.add("The report has the other results.");
     }
     addDependencies(remarks);
     return new Digest(
@@ -79,8 +80,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
   }
 
-  private List<String> limits(List<Notice> omissions) {
-    List<String> limits = new ArrayList<>(omissions.stream().map(Notice::text).toList());
+  /** Returns what was not checked, the faults first, and then what has cost the most tests. */
+  private List<String> limits(List<Gap> omissions) {
+    List<Gap> limits = new ArrayList<>(omissions);
     Sharing sharing = run.coverage().sharing();
     addShortSearches(limits);
     List<String> guessed =
@@ -96,25 +98,27 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
                 .toList();
     if (!untested.isEmpty()) {
       limits.add(
-          "no test shared "
-              + Plural.of(untested.size(), "class")
-              + " written for several threads: "
-              + FirstNames.of(untested));
+          new Gap(
+              0,
+              "no test shared "
+                  + Plural.of(untested.size(), "class")
+                  + " written for several threads: "
+                  + FirstNames.of(untested)));
     }
     for (Notice notice : run.notices()) {
-      if (List.of(
-              Notice.Kind.INCOMPLETE,
-              Notice.Kind.NOTHING_CHECKED,
-              Notice.Kind.PARTIAL,
-              Notice.Kind.UNUSED)
-          .contains(notice.kind())) {
-        limits.add(notice.text());
+      switch (notice.kind()) {
+        case INCOMPLETE, NOTHING_CHECKED, UNUSED -> limits.add(new Gap(Gap.FAULT, notice.text()));
+        case PARTIAL -> limits.add(new Gap(1, notice.text()));
+        default -> {}
       }
     }
-    return limits;
+    return limits.stream()
+        .sorted(Comparator.comparingLong(Gap::tests).reversed())
+        .map(Gap::text)
+        .toList();
   }
 
-  private void addShortSearches(List<String> limits) {
+  private void addShortSearches(List<Gap> limits) {
     Exploration exploration = run.exploration();
     if (exploration == null) {
       return;
@@ -127,11 +131,13 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     long cutOff = countMethods(concurrent.stream().filter(Answer::isCutOff));
     if (cutOff > 0) {
       limits.add(
-          "exploration ran fewer than %d schedules for %d of %s; the report says why."
-              .formatted(
-                  FEW_SCHEDULES,
-                  cutOff,
-                  Plural.of(countMethods(concurrent.stream()), "concurrent test")));
+          new Gap(
+              cutOff,
+              "exploration ran fewer than %d schedules for %d of %s. Try a larger total."
+                  .formatted(
+                      FEW_SCHEDULES,
+                      cutOff,
+                      Plural.of(countMethods(concurrent.stream()), "concurrent test"))));
     }
   }
 
@@ -173,6 +179,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
     if (result.isInTestCode()) {
       sentences.add("Only a test is wrong: main code takes no part in this.");
+    }
+    if (origins.guessedClassOf(result) != null) {
+      sentences.add("The next command sets that option, so it takes the guess for a fact.");
     }
     if (origins.meetsGuard(result)) {
       sentences.add(
@@ -230,9 +239,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
             .toList();
     if (!hidden.isEmpty()) {
       lines.add(
-          "Inside dependencies, "
-              + Plural.of(RaceGroup.of(hidden).size(), "variable")
-              + " raced, which does not fail the run: "
+          "Inside dependencies, Redflag made "
+              + Plural.of(hidden.size(), "finding")
+              + ", which cannot fail the run: "
               + FirstNames.of(
                   hidden.stream().map(f -> String.valueOf(f.context().jar())).distinct().toList()));
     }

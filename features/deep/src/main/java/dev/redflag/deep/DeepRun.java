@@ -201,7 +201,7 @@ public final class DeepRun implements AutoCloseable {
                 .flatMap(suite -> Stream.ofNullable(obstacleTo(step, suite)))
                 .findFirst()
                 .orElse(step.whyIdle);
-        omissions.add("no " + step.noun + ", because " + reason + ".");
+        omissions.add(new Gap(0, "no " + step.noun + ", because " + reason + "."));
       }
     }
   }
@@ -219,7 +219,7 @@ public final class DeepRun implements AutoCloseable {
           scanner.scan(
               suites.stream().flatMap(suite -> suite.mainCode.stream()).distinct().toList()));
     } catch (IOException e) {
-      omissions.add("the scan was left out: " + e.getMessage() + ".");
+      omissions.add(new Gap(0, "the scan was left out: " + e.getMessage() + "."));
     }
     repeater.charge(System.currentTimeMillis() - start);
   }
@@ -231,7 +231,7 @@ public final class DeepRun implements AutoCloseable {
 
   /** Adds a sentence about something else that was not checked. */
   public void addOmission(String sentence) {
-    omissions.add(sentence);
+    omissions.add(new Gap(Gap.UNCOUNTED, sentence));
   }
 
   private void addFault(String sentence) {
@@ -244,7 +244,8 @@ public final class DeepRun implements AutoCloseable {
     // Merging drops a notice that some runs lack, but only the ordinary run judges the options.
     Set<Notice> notices = new LinkedHashSet<>(faults);
     notices.addAll(repeater.faults());
-    notices.addAll(omissions(Omissions::all));
+    omissions(Omissions::all)
+        .forEach(gap -> notices.add(new Notice(Notice.Kind.WARNING, gap.text())));
     notices.addAll(ordinary.notices());
     notices.addAll(all.notices());
     if (!isComplete) {
@@ -255,9 +256,8 @@ public final class DeepRun implements AutoCloseable {
     return all.withNotices(List.copyOf(notices));
   }
 
-  private List<Notice> omissions(Function<Set<String>, String> names) {
-    return Stream.concat(omissions.sentences(names).stream(), repeater.omissions(names).stream())
-        .map(text -> new Notice(Notice.Kind.WARNING, text))
+  private List<Gap> omissions(Function<Set<String>, String> names) {
+    return Stream.concat(omissions.gaps(names).stream(), repeater.omissions(names).stream())
         .toList();
   }
 
@@ -293,7 +293,7 @@ public final class DeepRun implements AutoCloseable {
     try {
       readAll(); // A build that has failed early still names its tests, and prints its commands.
     } catch (IOException | OptionException e) {
-      omissions.add("the logs of the tests could not be read (" + e.getMessage() + ").");
+      addOmission("the logs of the tests could not be read (" + e.getMessage() + ").");
     }
     privateDirectories.forEach(directory -> Directories.delete(directory.toFile()));
   }

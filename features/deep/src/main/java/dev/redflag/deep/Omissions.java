@@ -1,6 +1,7 @@
 package dev.redflag.deep;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,39 +20,43 @@ final class Omissions {
   /** The console lists no further name once a list has this many characters. */
   private static final int LIST_LENGTH = 150;
 
-  /** By the clause that says why they were not repeated. */
-  private final Map<String, Set<String>> tests = new TreeMap<>();
+  /**
+   * Why tests are not repeated.
+   *
+   * @param advice what the user can do, as a sentence
+   */
+  record Reason(String clause, String advice) {}
 
-  private final Set<String> hosts = new TreeSet<>();
-  private final Set<String> sentences = new LinkedHashSet<>();
+  private final Map<Reason, Set<String>> tests =
+      new TreeMap<>(Comparator.comparing(Reason::clause));
 
-  /** Notes a test, or a class whose tests never started, with a clause that says why. */
-  synchronized void addNotRepeated(String name, String reason) {
+  private final Set<Gap> others = new LinkedHashSet<>();
+
+  /** Notes a test, or a class whose tests never started. */
+  synchronized void addNotRepeated(String name, Reason reason) {
     tests.computeIfAbsent(reason, key -> new TreeSet<>()).add(name);
   }
 
-  synchronized void addHost(String host) {
-    hosts.add(host);
+  synchronized void add(Gap gap) {
+    others.add(gap);
   }
 
-  synchronized void add(String sentence) {
-    sentences.add(sentence);
-  }
-
-  /** Returns one sentence for each cause, given what lists the names of tests. */
-  synchronized List<String> sentences(Function<Set<String>, String> names) {
-    List<String> lines = new ArrayList<>();
+  /** Returns one gap for each cause, given what lists the names of tests. */
+  synchronized List<Gap> gaps(Function<Set<String>, String> names) {
+    List<Gap> gaps = new ArrayList<>();
     tests.forEach(
         (reason, some) ->
-            lines.add("not repeated, because " + reason + ": " + names.apply(some) + "."));
-    if (!hosts.isEmpty()) {
-      lines.add(
-          "if repeated calls are safe for "
-              + names.apply(hosts)
-              + ", name it in the option allowed-hosts.");
-    }
-    lines.addAll(sentences);
-    return lines;
+            gaps.add(
+                new Gap(
+                    some.size(),
+                    "not repeated, because "
+                        + reason.clause
+                        + ": "
+                        + names.apply(some)
+                        + ". "
+                        + reason.advice)));
+    gaps.addAll(others);
+    return gaps;
   }
 
   /** Lists all names, for a report. */

@@ -9,6 +9,7 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.UnmatchedTests;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.Omissions.Reason;
 import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestLog;
 import dev.redflag.report.session.SessionFolder;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What the logs of a suite's ordinary run say about its tests. */
 final class OrdinaryRun {
+  private static final String ALONE =
+      "If they are safe to repeat, run a step alone, as with the option twins.";
+  private static final String FIX = "Make them pass first.";
+  private static final String PROVIDE = "Provide what their assumptions need.";
+
   final TestSuite suite;
   final Map<Option, String> options;
 
@@ -46,14 +52,15 @@ final class OrdinaryRun {
   /** By class that holds a concurrent collection, the marks of its methods. */
   final Map<String, List<Integer>> holders = new TreeMap<>();
 
-  /** By test that is not repeated, the reason as a clause. */
-  final Map<String, String> leftOut = new TreeMap<>();
+  /** By test that is not repeated, the reason. */
+  final Map<String, Reason> leftOut = new TreeMap<>();
 
   /** The tests that reach a host or start a process. */
   final Set<String> leavingMachine = new HashSet<>();
 
   private final Set<TestLog.Kind> kinds;
   private final Path logs;
+  private final String adviceForHosts;
   private final Map<String, RecordedJvm> jvms = new HashMap<>();
 
   /**
@@ -72,6 +79,14 @@ final class OrdinaryRun {
     this.options = OptionReader.readSession(suite.directory());
     List<TestLog.Line> lines = TestLog.readAll(logs);
     this.kinds = lines.stream().map(TestLog.Line::kind).collect(Collectors.toSet());
+    Set<String> hosts = new TreeSet<>();
+    lines.stream()
+        .filter(line -> line.kind() == TestLog.Kind.HOST)
+        .forEach(line -> hosts.add(line.value()));
+    this.adviceForHosts =
+        "If repeated calls are safe for "
+            + Omissions.first(hosts)
+            + ", name it in the option allowed-hosts.";
     addClasses(lines);
     leaveOutExcluded();
     lines.forEach(line -> leaveOutAfter(line, omissions));
@@ -120,19 +135,26 @@ final class OrdinaryRun {
           String name = TestId.classOf(test);
           if (Stream.of(test, name, name.split("\\$", 2)[0], type.name)
               .anyMatch(each -> TestPattern.anyMatches(patterns, each))) {
-            leftOut.put(test, "the option not-repeated names them");
+            leftOut.put(
+                test,
+                new Reason(
+                    "the option not-repeated names them", "Remove those that are safe to repeat."));
           }
         });
   }
 
   private void leaveOutAfter(TestLog.Line line, Omissions omissions) {
-    String reason =
+    Reason reason =
         switch (line.kind()) {
-          case FAILED -> "they failed in the ordinary run";
-          case UNSELECTABLE -> "Redflag cannot run them without tests that the build may exclude";
-          case PROCESS -> "they start a process";
-          case HOST -> "they write to an address outside loopback";
-          case FILE -> "they change the file " + fileOf(line);
+          case FAILED -> new Reason("they failed in the ordinary run", FIX);
+          case UNSELECTABLE ->
+              new Reason("Redflag cannot run them without tests that the build may exclude", ALONE);
+          case PROCESS -> new Reason("they start a process", ALONE);
+          case HOST -> new Reason("they write to an address outside loopback", adviceForHosts);
+          case FILE ->
+              new Reason(
+                  "they change the file " + fileOf(line),
+                  "Let them work in a temporary directory.");
           default -> null;
         };
     List<String> concerned = reason == null ? List.of() : testsOf(line.subject());
@@ -144,15 +166,14 @@ final class OrdinaryRun {
     }
     if (line.kind() == TestLog.Kind.FILE || line.kind() == TestLog.Kind.APPENDED) {
       changedFiles.add(line.value());
-    } else if (line.kind() == TestLog.Kind.HOST) {
-      omissions.addHost(line.value());
     }
     if (concerned.isEmpty()
         && !line.subject().isEmpty()) { // A class has ended before its first test.
       if (line.kind() == TestLog.Kind.FAILED) {
-        omissions.addNotRepeated(line.subject(), "their set-up failed in the ordinary run");
+        omissions.addNotRepeated(
+            line.subject(), new Reason("their set-up failed in the ordinary run", FIX));
       } else if (line.kind() == TestLog.Kind.ABORTED && testsOf(line.subject()).isEmpty()) {
-        omissions.addNotRepeated(line.subject(), "their set-up skips them");
+        omissions.addNotRepeated(line.subject(), new Reason("their set-up skips them", PROVIDE));
       }
     }
   }
@@ -179,14 +200,17 @@ final class OrdinaryRun {
           if (leftOut.containsKey(test) && unskippable.contains(test)) {
             indivisible.add(type);
           } else if (!passed.contains(test)) {
-            leftOut.putIfAbsent(test, "they skip themselves");
+            leftOut.putIfAbsent(test, new Reason("they skip themselves", PROVIDE));
           }
         });
     classOf.forEach(
         (test, type) -> {
           if (indivisible.contains(type)) {
             leftOut.putIfAbsent(
-                test, "their runner cannot leave out another test that must run only once");
+                test,
+                new Reason(
+                    "their runner cannot leave out another test that must run only once",
+                    "Move that test to a class of its own."));
           }
         });
   }

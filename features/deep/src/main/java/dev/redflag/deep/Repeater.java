@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 final class Repeater {
   private static final long PROGRESS_SECONDS = 20;
 
+  private interface Planner {
+    TimePlan plan(Agenda agenda, Step step, Predicate<Task> scope, long now, long end);
+  }
+
   private final long totalMillis;
   private final Consumer<String> console;
   private final Tool tool;
@@ -44,6 +50,10 @@ final class Repeater {
   private final List<Notice> faults = new ArrayList<>();
   private @Nullable Repetition current;
   private boolean isStopped;
+
+  /** The highest number that a line of progress has shown. */
+  private int latestStep;
+
   private boolean hasBegun;
   private boolean hasEnded;
 
@@ -104,21 +114,26 @@ final class Repeater {
       var unused =
           timer.scheduleAtFixedRate(
               this::showProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
-      runRounds(scope, start + millis, true);
+      runRounds(scope, start + millis, TimePlan::sharing);
       // A later step may never fit into the time that was left for it.
-      runRounds(scope, start + millis, false);
+      runRounds(scope, start + millis, TimePlan::alone);
+      searchLonger(scope, start + millis);
     } finally {
       timer.shutdownNow();
       charge(now() - start);
     }
   }
 
-  private void runRounds(Predicate<Task> scope, long end, boolean leavesTime)
+  private void runRounds(Predicate<Task> scope, long end, Planner planner)
       throws IOException, OptionException, InterruptedException {
     for (int before = -1; before < countDone(); ) {
       before = countDone();
       for (Step step : Step.values()) {
-        runStep(step, scope, end, leavesTime);
+        TimePlan plan;
+        synchronized (this) {
+          plan = planner.plan(agenda, step, scope, now(), end);
+        }
+        follow(plan, end);
       }
     }
   }
@@ -127,33 +142,38 @@ final class Repeater {
     return ledgers.values().stream().mapToInt(StepLedger::countDone).sum();
   }
 
-  private void runStep(Step step, Predicate<Task> scope, long end, boolean leavesTime)
+  private void follow(TimePlan plan, long end)
       throws IOException, OptionException, InterruptedException {
-    long freshEnd;
-    long spareEnd;
-    long twinsEnd = end;
-    List<Batch> batches;
-    synchronized (this) {
-      freshEnd = leavesTime ? end - agenda.reservedAfter(step, scope, end - now()) : end;
-      spareEnd = leavesTime ? end - agenda.neededAfter(step, scope) : end;
-      batches = agenda.batches(step, scope, freshEnd - now());
-      if (step == Step.REHEARSALS) {
-        long needed = Agenda.MARGIN * batches.stream().mapToLong(Batch::millis).sum();
-        long left = end - Math.min(freshEnd, now() + needed);
-        twinsEnd -= leavesTime ? agenda.reservedAfter(Step.TWINS, scope, left) : 0;
-        batches = agenda.withFollowers(batches, scope, left);
-      }
-    }
-    long later = batches.stream().mapToLong(Batch::millis).sum();
-    for (Batch batch : batches) {
-      later -= batch.millis();
+    for (int batch = 0; batch < plan.batches().size(); batch++) {
       boolean isDue = true;
       while (isDue && !isStopped()) {
-        Map<Task, Long> lastStarts = batch.lastStarts(now(), freshEnd, spareEnd, twinsEnd, later);
-        if (lastStarts.isEmpty()) {
-          break;
+        Map<Task, Long> lastStarts = plan.lastStarts(batch, now());
+        isDue = !lastStarts.isEmpty() && run(lastStarts, end).needsAnotherJvm();
+      }
+    }
+  }
+
+  /** Spends the last time on the searches that the clock has cut short. */
+  private void searchLonger(Predicate<Task> scope, long end)
+      throws IOException, OptionException, InterruptedException {
+    while (!isStopped()) {
+      Map<TestClass.Launch, Map<Task, Long>> jvms = new LinkedHashMap<>();
+      synchronized (this) {
+        TimePlan.longerSearches(agenda.cutShort(scope), end - now())
+            .forEach(
+                (task, millis) -> {
+                  task.searchAgain(millis);
+                  jvms.computeIfAbsent(task.type.launch, key -> new LinkedHashMap<>())
+                      .put(task, end);
+                });
+      }
+      if (jvms.isEmpty()) {
+        return;
+      }
+      for (Map<Task, Long> lastStarts : jvms.values()) {
+        if (!isStopped() && now() < end) {
+          run(lastStarts, end);
         }
-        isDue = run(lastStarts, end).needsTestJvm();
       }
     }
   }
@@ -208,6 +228,10 @@ final class Repeater {
     for (Task task : repetition.lastStarts.keySet()) {
       if (task.step == step) {
         task.hasRun |= task.waiting.stream().anyMatch(result::hasCovered);
+        task.cutShort =
+            repetition.origin.options.containsKey(Option.FOR)
+                ? 0
+                : result.countCutShort(task.tests);
         if (step == repetition.step) {
           task.waiting.removeAll(done);
         } else {
@@ -216,11 +240,23 @@ final class Repeater {
       }
     }
     result.leftOut().forEach(this::dropFromLaterSteps);
+    result.leftOut().entrySet().stream()
+        .filter(test -> test.getValue() == RepetitionResult.Miss.HUNG)
+        .limit(1)
+        .forEach(
+            test ->
+                console.accept(
+                    "Redflag: stopped "
+                        + result.describe(test.getKey())
+                        + ", which took too long."));
   }
 
   private void dropFromLaterSteps(String test, RepetitionResult.Miss miss) {
     for (Step step : miss.barredSteps()) {
       agenda.tasksOf(step).forEach(task -> task.waiting.remove(test));
+      agenda.tasksOf(step).stream()
+          .filter(task -> task.tests.contains(test))
+          .forEach(task -> task.cutShort = 0);
       ledgerOf(step).drop(test, miss);
     }
   }
@@ -245,7 +281,7 @@ final class Repeater {
       faults.add(
           new Notice(
               Notice.Kind.INCOMPLETE,
-              "no repetition finished in the time of the option total. Try total=%dm, or name the tests that hang in not-repeated."
+              "no repetition finished in the time of the option total. Try total=%dm."
                   .formatted(1 + TimeUnit.MILLISECONDS.toMinutes(totalMillis + 2 * needed))));
     }
   }
@@ -275,11 +311,13 @@ final class Repeater {
     Step step = running.stepOf(logged);
     StepLedger ledger = ledgerOf(step);
     logged.retainAll(running.testsOf(step).keySet());
+    latestStep = Math.max(latestStep, step.number);
     console.accept(
-        "Redflag: step %d of %d, %s: %d of %s; %s left."
+        "Redflag: %s %s: %d of %s; %s left."
             .formatted(
-                step.number,
-                Step.COUNT,
+                step.number < latestStep
+                    ? "more"
+                    : "step " + step.number + " of " + Step.COUNT + ',',
                 step.noun,
                 ledger.countDoneWith(logged),
                 Plural.of(ledger.countPlanned(), "test"),
@@ -327,7 +365,7 @@ final class Repeater {
   }
 
   /** Returns the sentences that name the tests that a step has not finished. */
-  synchronized List<String> omissions(Function<Set<String>, String> names) {
+  synchronized List<Gap> omissions(Function<Set<String>, String> names) {
     return ledgers.values().stream()
         .filter(ledger -> hasBegun)
         .flatMap(ledger -> ledger.omissions(names, hasEnded).stream())

@@ -32,8 +32,11 @@ final class Repetition implements AutoCloseable {
   /** The time in which a JVM ends by itself after the grace period, with its report. */
   private static final long END_MILLIS = 30_000;
 
-  /** No single test may use up the time of exploration, however large that is. */
-  private static final long SEARCH_MILLIS = 20_000;
+  /** A test may wait at one line this long, plus a multiple of its ordinary time. */
+  private static final long PATIENCE_MILLIS = 15_000;
+
+  /** The total of a longer search, in which only the time of each test is to count. */
+  private static final String NO_TOTAL = "1000h";
 
   /** Starts the JVM of a repetition. */
   interface Starter {
@@ -60,7 +63,7 @@ final class Repetition implements AutoCloseable {
   /** By task, the time after which its tests do not start. */
   final Map<Task, Long> lastStarts;
 
-  final long graceMillis;
+  private final long graceMillis;
   final TestClass.Launch launch;
   final boolean isInPlace;
 
@@ -120,15 +123,16 @@ final class Repetition implements AutoCloseable {
           String.join(":", origin.holders.keySet()),
           (own, more) -> own + ':' + more);
     } else if (step == Step.EXPLORATION) {
-      long longest = SEARCH_MILLIS;
-      for (Task task : lastStarts.keySet()) {
-        longest = Math.max(longest, Task.searchMillis(task.type, task.waiting.iterator().next()));
-      }
+      long longest = lastStarts.keySet().stream().mapToLong(Task::searchLimit).max().orElseThrow();
+      int searches = lastStarts.keySet().iterator().next().searches;
       if (isInPlace) {
         options.put(Option.IN_PLACE, "true");
       }
       options.putIfAbsent(Option.FOR, longest / 1_000 + "s");
-      options.put(Option.TOTAL, Math.max(1, millis / 1_000) + "s");
+      options.put(Option.TOTAL, searches > 0 ? NO_TOTAL : Math.max(1, millis / 1_000) + "s");
+      // The same seed would only repeat the schedules of the earlier search.
+      options.computeIfPresent(
+          Option.SEED, (key, seed) -> Long.toString(Long.parseLong(seed) ^ searches));
     }
     Path directory = session.path();
     options.put(Option.DEEP, directory.toString());
@@ -141,6 +145,14 @@ final class Repetition implements AutoCloseable {
 
   private void writePlan(List<TestClass> classes, long deadline) throws IOException {
     RecordedJvm jvm = origin.jvmOf(launch);
+    Map<String, Long> patience = new TreeMap<>();
+    long setUpPatience = 0;
+    for (TestClass type : classes) {
+      // Any test may now be the one that starts the application.
+      long base = PATIENCE_MILLIS + 2 * type.coldSetUp;
+      type.tests.forEach((test, millis) -> patience.put(test, base + GRACE_FACTOR * millis));
+      setUpPatience = Math.max(setUpPatience, base + GRACE_FACTOR * type.millis());
+    }
     new TestPlan(
             tests(),
             new TestPlan.Launch(
@@ -152,7 +164,9 @@ final class Repetition implements AutoCloseable {
                 origin.changedFiles,
                 jvm.started(),
                 deadline,
-                end))
+                end,
+                patience,
+                setUpPatience))
         .writeTo(session.path());
   }
 

@@ -17,11 +17,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,8 +35,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param finished the tests that have passed again
  * @param leftOut by test that has had its turn in vain, the reason
+ * @param details by test that is left out, the line at which it waited, or what its step says about
+ *     it
  * @param cause the first exception of a test or a class, or an empty string
  * @param hasChecked whether a test got far enough for the step to check something
+ * @param hasStoppedAfterPass whether a stopped test had passed, as before a tear-down that hangs
  * @param needsTestJvm whether some tests still wait, because a worker could not set them up
  */
 record RepetitionResult(
@@ -41,25 +47,48 @@ record RepetitionResult(
     Run run,
     Set<String> finished,
     Map<String, Miss> leftOut,
+    Map<String, String> details,
     String cause,
     boolean hasChecked,
+    boolean hasStoppedAfterPass,
     boolean needsTestJvm) {
   /** Why a repeated test does not count as checked. The first one that applies is given. */
   enum Miss {
     REFUSED(
-        "Redflag stopped their attempt to reach a host, to start a process or to change a file"),
-    HUNG("they were still running at the end of the grace period, and were stopped"),
-    NOT_TWINNED("they could not run as twins"),
-    UNFINISHED("they did not finish as twins"),
-    NOT_EXPLORED("no schedule of them could run; the report says why"),
-    FAILED_AFTER_REHEARSAL("they failed after a rehearsal"),
-    FAILED("they failed or skipped themselves when they were repeated"),
-    NOT_RUN("their framework did not run them again");
+        "Redflag stopped their attempt to reach a host, to start a process or to change a file",
+        "Name a safe host in the option allowed-hosts, or the tests in not-repeated."),
+    HUNG(
+        "they took far longer than in the ordinary run, and Redflag stopped them",
+        "If that wait is expected, name the tests in not-repeated."),
+    NOT_TWINNED("they could not run as twins", "The page on twins says what a test needs."),
+    UNFINISHED("they did not finish as twins", "Races that were found until then count."),
+    NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
+    FAILED_AFTER_REHEARSAL(
+        "they failed after a rehearsal", "Races that were found until then count."),
+    FAILED(
+        "they failed or skipped themselves when they were repeated",
+        "See repetitions.log for what they need."),
+    NOT_RUN(
+        "their framework did not run them again",
+        "See repetitions.log, and check that their names are the same in each run.");
 
-    final String reason;
+    private final String reason;
+    final String advice;
 
-    Miss(String reason) {
+    Miss(String reason, String advice) {
       this.reason = reason;
+      this.advice = advice;
+    }
+
+    /** Returns the clause for this number of tests. */
+    String reasonFor(int tests) {
+      return tests != 1
+          ? reason
+          : reason
+              .replace("they were", "it was")
+              .replace("themselves", "itself")
+              .replace("their", "its")
+              .replaceAll("\\b(they|them)\\b", "it");
     }
 
     boolean isOfTwins() {
@@ -164,12 +193,53 @@ record RepetitionResult(
     Step reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
     Run kept = keptPartOf(run, repetition, reached, missed, hasNotStarted);
     boolean hasChecked = !passed.isEmpty() || hasChecked(step, kept);
+    boolean hasStoppedAfterPass = passed.stream().anyMatch(test -> missed.get(test) == Miss.HUNG);
     passed.removeAll(missed.keySet());
     boolean needsTestJvm = false;
     for (String test : failedInWorker(run.exploration())) {
       needsTestJvm |= missed.remove(test, Miss.NOT_EXPLORED);
     }
-    return new RepetitionResult(step, kept, passed, missed, cause, hasChecked, needsTestJvm);
+    return new RepetitionResult(
+        step,
+        kept,
+        passed,
+        missed,
+        detailsOf(repetition.origin, lines, kept, twinsOf(run), missed),
+        cause,
+        hasChecked,
+        hasStoppedAfterPass,
+        needsTestJvm);
+  }
+
+  private static Map<String, String> detailsOf(
+      OrdinaryRun origin,
+      List<TestLog.Line> lines,
+      Run run,
+      @Nullable Twinning twins,
+      Map<String, Miss> missed) {
+    Map<String, String> details = new HashMap<>();
+    BiConsumer<Miss, Remark> add =
+        (miss, remark) ->
+            origin.testsOf(TestPlan.keyOf(remark.name())).stream()
+                .filter(test -> missed.get(test) == miss && !remark.reason().isEmpty())
+                .forEach(test -> details.putIfAbsent(test, remark.reason()));
+    lines.stream()
+        .filter(line -> line.kind() == TestLog.Kind.STOPPED)
+        .forEach(line -> add.accept(Miss.HUNG, new Remark(line.subject(), line.value())));
+    if (twins != null) {
+      twins.notTwinned().forEach(remark -> add.accept(Miss.NOT_TWINNED, remark));
+    }
+    exploredIn(run)
+        .forEach(
+            test ->
+                add.accept(
+                    Miss.NOT_EXPLORED,
+                    new Remark(test.test(), Objects.requireNonNullElse(test.reason(), ""))));
+    return details;
+  }
+
+  private static Stream<ExploredTest> exploredIn(Run run) {
+    return Stream.ofNullable(run.exploration()).flatMap(all -> all.tests().stream());
   }
 
   private static List<String> failedInWorker(@Nullable Exploration exploration) {
@@ -323,5 +393,27 @@ record RepetitionResult(
     return finished.contains(test)
         || miss == Miss.UNFINISHED
         || miss == Miss.FAILED_AFTER_REHEARSAL;
+  }
+
+  /** Returns true if the JVM has left tests behind that a new one can run. */
+  boolean needsAnotherJvm() {
+    return needsTestJvm || leftOut.containsValue(Miss.HUNG);
+  }
+
+  /** Returns the name of a test that was stopped, with the line at which it waited. */
+  String describe(String test) {
+    return test + (details.containsKey(test) ? " at " + details.get(test) : "");
+  }
+
+  /** Counts the invocations of some tests whose search has ended at a time limit. */
+  int countCutShort(Set<String> tests) {
+    return (int)
+        exploredIn(run)
+            .filter(test -> tests.contains(TestPlan.keyOf(test.test())))
+            .filter(
+                test ->
+                    test.stopped() == ExploredTest.Stopped.TIME
+                        || ExploredTest.OUT_OF_TIME.equals(test.reason()))
+            .count();
   }
 }

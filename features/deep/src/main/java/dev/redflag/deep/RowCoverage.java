@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.text.Plural;
 import java.util.HashSet;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCoverage {
   private static final long MINUTE = 60_000;
+
+  /** Part of the reason for a method in which no second call could overtake the first. */
+  private static final String NO_OVERLAP = "no overlap to compare";
 
   private RowCoverage() {}
 
@@ -36,14 +40,26 @@ final class RowCoverage {
     tasks.stream().filter(Task::isCovered).forEach(task -> unreached.removeAll(task.covers));
     methods.addAll(unreached);
     int leftOut = countOfLeftOutTests(tasks, ledger, methods);
-    int all = methods.size() + leftOut;
-    if (all == 0) {
+    long blind =
+        rehearsals.notRehearsed().stream()
+            .filter(method -> method.reason().contains(NO_OVERLAP))
+            .map(Remark::name)
+            .distinct()
+            .count();
+    int all = methods.size() + leftOut - (int) blind;
+    String withoutCheck =
+        Plural.of(blind, "writing method")
+            + " had nothing to compare, because no query precedes the write.";
+    if (all == 0 && blind > 0) {
+      return withoutCheck;
+    } else if (all == 0) {
       return "no method of main code was seen to write to a database.";
     }
-    int uncompared = tried - rehearsals.methods().size();
+    long uncompared = tried - rehearsals.methods().size() - blind;
     return "rehearsed %d of %s."
             .formatted(rehearsals.methods().size(), Plural.of(all, "writing method"))
-        + (uncompared == 0 ? "" : " The report says why " + uncompared + " could not be compared.")
+        + (blind == 0 ? "" : " Another " + withoutCheck)
+        + (uncompared <= 0 ? "" : " The report says why " + uncompared + " could not be compared.")
         + (leftOut == 0
             ? ""
             : " Rehearsals did not reach " + leftOut + " of them, because tests were left out.")

@@ -54,10 +54,8 @@ final class Selections {
     Set<String> containers = new LinkedHashSet<>(classes);
     Set<String> selected = new LinkedHashSet<>(ids.getOrDefault(key, Set.of()));
     List<SetUp> ofOtherSettings = new ArrayList<>();
-    for (SetUp setUp : setUps) {
-      if (!setUp.key.jvm.equals(key.jvm)) {
-        continue;
-      } else if (setUp.key.equals(key) || launch.framework() != Framework.TESTNG) {
+    for (SetUp setUp : setUps.stream().filter(each -> each.key.jvm.equals(key.jvm)).toList()) {
+      if (setUp.key.equals(key) || launch.framework() != Framework.TESTNG) {
         Stream.of(setUp.className).filter(maySetUp).forEach(containers::add);
       } else if (!setUp.id.isEmpty() && suiteOf(setUp.key).equals(suiteOf(key))) {
         selected.add(setUp.id);

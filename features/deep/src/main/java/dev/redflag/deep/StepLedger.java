@@ -1,10 +1,12 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +24,16 @@ final class StepLedger {
   private final Set<String> finished = new HashSet<>();
   private final Map<String, RepetitionResult.Miss> missed = new TreeMap<>();
 
+  private final Map<String, String> details = new HashMap<>();
+
+  /** Why no test may have finished, if a fault of this step has cost one; else empty. */
+  private String firstFault = "";
+
   /** The tests that have finished only in a JVM of an earlier step. */
   private final Set<String> followers = new TreeSet<>();
 
   private boolean hasChecked;
-  private long graceMillis;
+
   private String cause = "";
   private @Nullable TestSuite failedSuite;
 
@@ -56,9 +63,31 @@ final class StepLedger {
       followers.addAll(result.finished());
     }
     hasChecked |= result.hasChecked();
-    if (result.leftOut().containsValue(RepetitionResult.Miss.HUNG)) {
-      graceMillis = Math.max(graceMillis, repetition.graceMillis);
-    }
+    details.putAll(result.details());
+    result
+        .leftOut()
+        .forEach(
+            (test, miss) -> {
+              String detail = result.details().getOrDefault(test, "");
+              if (hasOwnJvm
+                  && firstFault.isEmpty()
+                  && miss == RepetitionResult.Miss.HUNG
+                  && !result.hasStoppedAfterPass()) {
+                firstFault =
+                    "Redflag stopped "
+                        + result.describe(test)
+                        + ", which took far longer than in the ordinary run. "
+                        + miss.advice;
+              } else if (hasOwnJvm
+                  && firstFault.isEmpty()
+                  && detail.contains(Library.UNSUPPORTED)) {
+                firstFault =
+                    detail
+                        + ". Use a supported version, or set the option "
+                        + step.option.key()
+                        + " to false.";
+              }
+            });
     if (hasOwnJvm
         && !result.hasChecked()
         && result.leftOut().values().stream().anyMatch(miss -> miss != RepetitionResult.Miss.HUNG)
@@ -99,15 +128,22 @@ final class StepLedger {
     return hasChecked;
   }
 
-  /** Returns the notice of a step all of whose tests have failed. A guessed sharing may do that. */
+  /**
+   * Returns the notice of a step that a fault has left without a test. A guessed sharing may do
+   * that.
+   */
   @Nullable Notice fault() {
     TestSuite suite = failedSuite;
-    if (hasChecked || suite == null || step == Step.SHARING) {
+    if (step == Step.SHARING) {
+      return null;
+    } else if (finished.isEmpty() && !firstFault.isEmpty()) {
+      return broken(step, "no test finished. " + firstFault);
+    } else if (hasChecked || suite == null) {
       return null;
     }
     String advice =
         missed.containsValue(RepetitionResult.Miss.REFUSED)
-            ? "Name a safe host in the option allowed-hosts, or the tests in not-repeated."
+            ? RepetitionResult.Miss.REFUSED.advice
             : suite.adviceForServers()
                 + " Otherwise name them in not-repeated, or set the option "
                 + step.option.key()
@@ -135,41 +171,63 @@ final class StepLedger {
             + ".";
   }
 
-  /** Returns one sentence for each reason why tests were not finished, with their names. */
-  List<String> omissions(Function<Set<String>, String> names, boolean isOutOfTime) {
-    List<String> lines = new ArrayList<>();
-    Map<RepetitionResult.Miss, Set<String>> byReason = new EnumMap<>(RepetitionResult.Miss.class);
+  /** Returns one gap for each reason why tests were not finished, with their names. */
+  List<Gap> omissions(Function<Set<String>, String> names, boolean isOutOfTime) {
+    record Reason(RepetitionResult.Miss miss, String detail) {}
+    Map<Reason, Set<String>> byReason = new LinkedHashMap<>();
     missed.forEach(
-        (test, miss) -> byReason.computeIfAbsent(miss, key -> new TreeSet<>()).add(test));
+        (test, miss) ->
+            byReason
+                .computeIfAbsent(
+                    new Reason(miss, details.getOrDefault(test, "")), key -> new TreeSet<>())
+                .add(test));
+    List<Gap> gaps = new ArrayList<>();
     byReason.forEach(
-        (miss, tests) ->
-            lines.add(
-                "%s left out %s, because %s%s: %s."
-                    .formatted(
-                        step.noun,
-                        Plural.of(tests.size(), "test"),
-                        miss.reason,
-                        (miss == RepetitionResult.Miss.HUNG && graceMillis > 0)
-                            ? " after " + graceMillis / 1_000 + " s"
-                            : "",
-                        names.apply(tests))));
+        (reason, tests) ->
+            gaps.add(
+                new Gap(
+                    // A test that hangs may do so in the user's next build too.
+                    (reason.miss == RepetitionResult.Miss.HUNG && !reason.detail.isEmpty())
+                        ? Gap.UNCOUNTED
+                        : tests.size(),
+                    "%s left out %s, because %s%s: %s. %s"
+                        .formatted(
+                            step.noun,
+                            Plural.of(tests.size(), "test"),
+                            reason.miss.reasonFor(tests.size()),
+                            describe(reason.miss, reason.detail),
+                            names.apply(tests),
+                            reason.miss.advice))));
     if (!followers.isEmpty()) {
-      lines.add(
-          "%s did not check dependencies, deadlocks and check-then-act in %s, which used the JVM of the rehearsals to save time: %s."
-              .formatted(step.noun, Plural.of(followers.size(), "test"), names.apply(followers)));
+      gaps.add(
+          new Gap(
+              followers.size(),
+              "%s did not check dependencies, deadlocks and check-then-act in %s, which used the JVM of the rehearsals to save time: %s. Try a larger total."
+                  .formatted(
+                      step.noun, Plural.of(followers.size(), "test"), names.apply(followers))));
     }
     Set<String> waiting = new TreeSet<>(planned);
     waiting.removeIf(test -> finished.contains(test) || missed.containsKey(test));
     if (!waiting.isEmpty()) {
-      lines.add(
-          "%s did not reach %d of %s%s: %s."
-              .formatted(
-                  step.noun,
-                  waiting.size(),
-                  Plural.of(planned.size(), "test"),
-                  isOutOfTime ? " in the time of the option total" : "",
-                  names.apply(waiting)));
+      gaps.add(
+          new Gap(
+              waiting.size(),
+              "%s did not reach %d of %s%s: %s.%s"
+                  .formatted(
+                      step.noun,
+                      waiting.size(),
+                      Plural.of(planned.size(), "test"),
+                      isOutOfTime ? " in the time of the option total" : "",
+                      names.apply(waiting),
+                      isOutOfTime ? " Try a larger total, or select fewer tests." : "")));
     }
-    return lines;
+    return gaps;
+  }
+
+  private static String describe(RepetitionResult.Miss miss, String detail) {
+    if (detail.isEmpty()) {
+      return "";
+    }
+    return miss == RepetitionResult.Miss.HUNG ? " at " + detail : " (" + detail + ')';
   }
 }

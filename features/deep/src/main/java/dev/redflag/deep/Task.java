@@ -22,6 +22,9 @@ final class Task {
   private static final long MIN_SEARCH_MILLIS = 3_000;
   private static final long MAX_SEARCH_MILLIS = 60_000;
 
+  /** No single test may use up the time of exploration before the others have had their turn. */
+  private static final long FIRST_SEARCH_MILLIS = 20_000;
+
   /** The value of a method that another thread enters while both threads share a class. */
   private static final int SHARING = 10;
 
@@ -29,6 +32,7 @@ final class Task {
 
   final Step step;
   final TestClass type;
+  final Set<String> tests;
 
   /** The tests that have not had their turn. */
   final Set<String> waiting;
@@ -51,9 +55,18 @@ final class Task {
    */
   boolean hasFollowed;
 
+  /** How many invocations of the test had a search that the clock has cut short. */
+  int cutShort;
+
+  /** How many such searches have been started again. */
+  int searches;
+
+  private long longerSearchMillis;
+
   private Task(Step step, TestClass type, Set<String> tests, Set<?> covers, long millis) {
     this.step = step;
     this.type = type;
+    this.tests = Set.copyOf(tests);
     this.waiting = new TreeSet<>(tests);
     this.covers = covers;
     this.millis = Math.max(1, millis);
@@ -130,10 +143,27 @@ final class Task {
   }
 
   /** Returns the time that a meaningful search of a test's schedules needs. */
-  static long searchMillis(TestClass type, String test) {
+  private static long searchMillis(TestClass type, String test) {
     return Math.min(
         MAX_SEARCH_MILLIS,
         Math.max(MIN_SEARCH_MILLIS, MIN_SCHEDULES * type.tests.getOrDefault(test, 0L)));
+  }
+
+  /** Returns the least time that is worth a search of this task's test. */
+  long shortestSearch() {
+    return searchMillis(type, tests.iterator().next());
+  }
+
+  /** Returns the time after which the next search of this task's test is cut short. */
+  long searchLimit() {
+    return searches > 0 ? longerSearchMillis : Math.max(FIRST_SEARCH_MILLIS, shortestSearch());
+  }
+
+  /** Makes the test wait for another search, which may take this long. */
+  void searchAgain(long searchMillis) {
+    searches++;
+    longerSearchMillis = searchMillis;
+    waiting.addAll(tests);
   }
 
   /** Returns true if the tests have had their turn, and reached what they cover. */

@@ -3,9 +3,12 @@ package dev.redflag.deep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
+import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
@@ -55,6 +58,11 @@ class DeepRunTest {
   private Function<String, String> outcome = test -> "PASSED\t" + test + "\t1 0";
 
   private Run reported = NOTHING;
+
+  /** Returns what a repetition reports, given its options. */
+  private Function<Map<Option, String>, Run> report = options -> reported;
+
+  private final List<String> console = new ArrayList<>();
   private String answer = "";
 
   private static final class Ended extends Process {
@@ -117,10 +125,12 @@ class DeepRunTest {
     plans.put(step, plan);
     List<String> lines = plan.lastStarts().keySet().stream().map(outcome).toList();
     if (!lines.contains(null)) {
-      Files.write(session.resolve("deep-2.txt"), lines);
+      // A JVM ends with the test that it has stopped.
+      long running = lines.stream().takeWhile(line -> !line.startsWith("STOPPED")).count();
+      Files.write(session.resolve("deep-2.txt"), lines.stream().limit(running + 1).toList());
       SessionFile file = SessionFile.enter(session);
       file.beginWriting();
-      file.write(reported);
+      file.write(report.apply(options));
     }
     return new Ended();
   }
@@ -128,7 +138,7 @@ class DeepRunTest {
   private Run execute(Map<Option, String> given) throws Exception {
     DeepOptions options = DeepOptions.of(given);
     OptionReader.writeSession(options.ordinary(), directory);
-    try (DeepRun deep = new DeepRun(options, line -> {}, this::repeat)) {
+    try (DeepRun deep = new DeepRun(options, console::add, this::repeat)) {
       deep.watch(
           new TestSuite() {
             @Override
@@ -143,7 +153,8 @@ class DeepRunTest {
           });
       Path logs = Path.of(OptionReader.readSession(directory).get(Option.DEEP));
       Files.write(logs.resolve("deep-1.txt"), log);
-      Files.writeString(logs.resolve("record-1.json"), "{'properties': {}, 'parameters': {}}");
+      Files.writeString(
+          logs.resolve("record-1.json"), "{'properties': {}, 'directory': '/project'}");
       deep.execute(
           code -> {
             throw new IOException("no classes");
@@ -296,7 +307,7 @@ class DeepRunTest {
     Run run = execute(Map.of());
     assertThat(repetitions).containsExactly("rows Writes Reuses");
     assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
-    assertThat(answer).contains("Twins left out 1 test, because they failed");
+    assertThat(answer).contains("Twins left out 1 test, because it failed");
   }
 
   @Test
@@ -341,7 +352,8 @@ class DeepRunTest {
     assertThat(repetitions).containsExactly("twins AB");
     assertThat(run.notices())
         .extracting(Notice::text)
-        .contains("not repeated, because they write to an address outside loopback: A#a, A$In#b.");
+        .contains(
+            "not repeated, because they write to an address outside loopback: A#a, A$In#b. If repeated calls are safe for mail.example, name it in the option allowed-hosts.");
   }
 
   @Test
@@ -422,8 +434,8 @@ class DeepRunTest {
     assertThat(answer)
         .contains(
             "Twins finished 1 of 3 tests.",
-            "Twins left out 1 test, because they could not run as twins: A#mocks.",
-            "Twins left out 1 test, because they did not finish as twins: A#slow.");
+            "Twins left out 1 test, because it could not run as twins (mocks): A#mocks.",
+            "Twins left out 1 test, because it did not finish as twins: A#slow.");
   }
 
   @Test
@@ -434,6 +446,181 @@ class DeepRunTest {
     Run run = execute(Map.of());
     assertThat(repetitions).containsExactly("rows A B", "twins B");
     assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
+  }
+
+  @Test
+  void aStoppedTestIsNamedWithItsLineAndTheOthersGoOnInANewJvm() throws Exception {
+    Stream.of("A#a", "B#hangs", "C#c").forEach(test -> passed(test, 0));
+    outcome =
+        test ->
+            test.equals("B#hangs")
+                ? "STOPPED\tB#hangs\tB.hangs(B.java:7)"
+                : "PASSED\t" + test + "\t1 0";
+
+    Run run = execute(Map.of());
+
+    assertThat(repetitions).containsExactly("twins A B C", "twins C");
+    assertThat(answer)
+        .contains(
+            "Twins finished 2 of 3 tests.", "Redflag stopped it at B.hangs(B.java:7): B#hangs.");
+    assertThat(console).anyMatch(line -> line.contains("stopped B#hangs at B.hangs(B.java:7)"));
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
+  }
+
+  @Test
+  void aStepThatAStoppedTestLeavesEmptyFailsAlthoughAnotherHasChecked() throws Exception {
+    passed("A#a", 0, "WRITER create");
+    passed("B#b", 0);
+    outcome = test -> test.equals("A#a") ? "STOPPED\tA#a\tA.a(A.java:7)" : "PASSED\tB#b\t1 0";
+
+    Run run = execute(Map.of());
+
+    assertThat(answer)
+        .contains("Twins finished 1 of 2", "The step rehearsals broke: no test finished.");
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.INCOMPLETE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStepWithoutATestFailsOnlyIfAFaultHasCausedThat(boolean isFault) throws Exception {
+    passed("A#a", 0);
+    String reason = isFault ? Library.MOCKITO.unsupported() : "it is excluded";
+    Twinning twins =
+        new Twinning(
+            true,
+            1,
+            0,
+            List.of(),
+            List.of(),
+            List.of(new Remark("A#a", reason)),
+            List.of(),
+            false,
+            List.of());
+    reported =
+        new Run(
+            TOOL,
+            List.of(),
+            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+
+    Run run = execute(Map.of());
+
+    assertThat(answer).contains(reason);
+    assertThat(Verdict.of(run, FailurePolicy.ALL))
+        .isEqualTo(isFault ? Verdict.INCOMPLETE : Verdict.CLEAN);
+  }
+
+  @Test
+  void aTearDownThatHangsDoesNotBreakItsStep() throws Exception {
+    passed("A#a", 0);
+    outcome = test -> "PASSED\tA#a\t1 0\nSTOPPED\tA\tA.close(A.java:9)";
+
+    assertThat(Verdict.of(execute(Map.of()), FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
+    assertThat(answer).contains("A.close(A.java:9)");
+  }
+
+  @Test
+  void noJvmStartsForAnEngineThatNoStepAppliesTo() throws Exception {
+    passed("A#a", 0, "OTHER_ENGINE ", "ENTERED 1", "CONCURRENT 1");
+
+    Run run = execute(Map.of());
+
+    assertThat(repetitions).isEmpty();
+    assertThat(answer).contains("Only the ordinary run and the scan checked anything");
+    assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
+  }
+
+  @Test
+  void testsWithOtherSettingsGetTheirOwnJvmAndOnlyTheirOwnSetUps() throws Exception {
+    for (String name : List.of("A", "B")) {
+      log.add("SETTINGS\t%s\t{'test db': '%s'}".formatted(name, name));
+      log.add("SELECTED\t%s\t%s#a()".formatted(name, name));
+      log.add("CONFIGURED\t%s#a\t%s".formatted(name, name));
+      passed(name + "#a", 0);
+    }
+
+    execute(Map.of());
+
+    assertThat(repetitions).containsExactly("twins A", "twins B");
+    assertThat(plans.get("twins").launch().tests().parameters()).isEqualTo(Map.of("test db", "B"));
+    assertThat(plans.get("twins").launch().tests().ids()).containsExactly("B#a()");
+  }
+
+  private static Run searched(String test, ExploredTest.Stopped how) {
+    List<ExploredTest> tests = List.of(new ExploredTest(test, 50, 50, 0, 1, how, null, null, null));
+    return new Run(
+        TOOL,
+        List.of(),
+        Coverage.NONE,
+        List.of(),
+        new Exploration(50, 50, 0, 0, List.of(), Map.of(), tests),
+        null,
+        null);
+  }
+
+  @Test
+  void aSearchThatTheClockHasCutShortGetsTheRemainingTimeAndOtherSchedules() throws Exception {
+    passed("A#a", 0, "CONCURRENT 1");
+    report =
+        options ->
+            searched(
+                "A#a",
+                options.get(Option.FOR).equals("20s")
+                    ? ExploredTest.Stopped.TIME
+                    : ExploredTest.Stopped.NOTHING_NEW);
+
+    execute(Map.of(Option.TWINS, "false", Option.TOTAL, "10h", Option.SEED, "1"));
+
+    assertThat(repetitions).containsExactly("explore A", "explore A");
+    assertThat(optionsByStep.get("explore").get(Option.FOR)).matches("\\d{5}s");
+    assertThat(optionsByStep.get("explore").get(Option.SEED)).isNotEqualTo("1");
+  }
+
+  @Test
+  void theUsersOwnLimitOfASearchStays() throws Exception {
+    passed("A#a", 0, "CONCURRENT 1");
+    reported = searched("A#a", ExploredTest.Stopped.TIME);
+
+    execute(Map.of(Option.TWINS, "false", Option.FOR, "5s"));
+
+    assertThat(repetitions).containsExactly("explore A");
+  }
+
+  @Test
+  void theConsoleHasTheThreeReasonsThatCostMostAndTheReportHasAll() throws Exception {
+    passed("Fine#a", 0);
+    passed("File#a", 0, "FILE /notes.txt");
+    Stream.of(1, 2).forEach(i -> passed("Host#a" + i, 0, "HOST mail.example"));
+    Stream.of(1, 2, 3).forEach(i -> passed("Fails#a" + i, 0, "FAILED "));
+    Stream.of(1, 2, 3, 4).forEach(i -> passed("Process#a" + i, 0, "PROCESS sh"));
+
+    Run run = execute(Map.of());
+
+    assertThat(answer.split("Not checked:\n", -1)[1].lines().takeWhile(line -> !line.isEmpty()))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("start a process", "run a step alone"),
+            line -> assertThat(line).contains("failed in the ordinary run", "Make them pass"),
+            line ->
+                assertThat(line)
+                    .contains(
+                        "outside loopback", "allowed-hosts", "The report has 4 more reasons."));
+    assertThat(run.notices()).anyMatch(notice -> notice.text().contains("File#a"));
+  }
+
+  @Test
+  void progressNeverReturnsToAnEarlierNumber() throws Exception {
+    passed("Same#a", 0);
+    passed("Threads#a", 200, "ENTERED 1", "CONCURRENT 1");
+    passed("Writes#a", 0, "WRITER create");
+    passed("Reads#a", 0, "ENTERED 0");
+
+    execute(Map.of(Option.TOTAL, "6m"));
+
+    assertThat(
+            console.stream()
+                .filter(line -> line.contains(": step "))
+                .map(line -> line.split(" ", -1)[2]))
+        .isSorted();
+    assertThat(console).anyMatch(line -> line.startsWith("Redflag: more "));
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.redflag.text.TestPattern;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class TestControls {
   private static final String ANNOTATION = "dev.redflag.junit.DisabledUnderRedflag";
   public static final String REASON = "disabled under Redflag";
+
+  private static final int MAX_CAUSES = 50;
 
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
@@ -110,6 +113,7 @@ public final class TestControls {
     }
     if (test == null
         || thrown instanceof RaceFailure
+        || isWrongSql(thrown)
         || extension.isRepeating()
         || extension.hasExplained(test)
         || hinted.getAndSet(true)) {
@@ -122,5 +126,16 @@ public final class TestControls {
             + " To compare, run it without the agent (-Dredflag.skip in Maven, -Predflag.skip in Gradle)."
             + " To skip it under the agent only, use @DisabledUnderRedflag or the option disabledTests.");
     return true;
+  }
+
+  /** Returns true if a database has refused a statement's text, which no delay can cause. */
+  private static boolean isWrongSql(@Nullable Object thrown) {
+    return thrown instanceof Throwable failure
+        && Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+            .limit(MAX_CAUSES)
+            .anyMatch(
+                cause ->
+                    Reflective.declared(cause.getClass(), "getSQLState", 0) != null
+                        && String.valueOf(Reflective.call(cause, "getSQLState")).startsWith("42"));
   }
 }

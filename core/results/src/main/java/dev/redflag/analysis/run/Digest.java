@@ -1,6 +1,7 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.finding.Printable;
+import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,11 +14,13 @@ import org.jspecify.annotations.NullMarked;
  * @param entries one for each bug, with the strongest evidence first
  * @param remarks sentences that follow the entries
  * @param checked sentences that say how far the search got
- * @param notChecked sentences that say what it left out, and why
+ * @param notChecked sentences that say what it left out and why, the most important first
  */
 @NullMarked
 public record Digest(
     List<Entry> entries, List<String> remarks, List<String> checked, List<String> notChecked) {
+  private static final int MAX_NOT_CHECKED = 3;
+
   /**
    * One bug.
    *
@@ -45,7 +48,7 @@ public record Digest(
   public String text() {
     List<String> lines = new ArrayList<>(List.of(""));
     addSection("Checked:", checked, lines);
-    addSection("Not checked:", notChecked, lines);
+    addSection("Not checked:", firstNotChecked(), lines);
     lines.add(heading());
     String indent = " ".repeat(5);
     for (int i = 0; i < entries.size(); i++) {
@@ -60,6 +63,20 @@ public record Digest(
     lines.addAll(remarks);
     lines.add("");
     return lines.stream().map(line -> Printable.of(line) + '\n').collect(Collectors.joining());
+  }
+
+  private List<String> firstNotChecked() {
+    int more = notChecked.size() - MAX_NOT_CHECKED;
+    if (more <= 0) {
+      return notChecked;
+    }
+    List<String> first = new ArrayList<>(notChecked.subList(0, MAX_NOT_CHECKED));
+    first.add(
+        first.remove(MAX_NOT_CHECKED - 1)
+            + " (The report has "
+            + Plural.of(more, "more reason")
+            + ".)");
+    return first;
   }
 
   private static void addSection(String title, List<String> sentences, List<String> lines) {

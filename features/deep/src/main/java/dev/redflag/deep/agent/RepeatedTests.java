@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The main program of a repetition: it runs the planned classes, and stops a test that hangs. */
 record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests, boolean isInPlace)
     implements Runnable {
-  private static final long POLL_MILLIS = 200;
+  private static final long POLL_MILLIS = 500;
 
   /** The time for the tear-down of a test that was interrupted. */
   private static final long TEAR_DOWN_MILLIS = 5_000;
@@ -52,15 +52,17 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
   private boolean supervise(Thread main) {
     Optional<ProcessHandle> parent = ProcessHandle.current().parent();
     long shutdownMillis = 0;
+    Watchdog watchdog = new Watchdog();
     while (System.currentTimeMillis() < launch.end()
         && shutdownMillis < SHUTDOWN_IN_PLACE_MILLIS
-        && parent.map(ProcessHandle::isAlive).orElse(true)) {
+        && parent.map(ProcessHandle::isAlive).orElse(true)
+        && !isStuck(watchdog, main)) {
       pause(POLL_MILLIS);
       shutdownMillis =
           (isInPlace && watch.hasOnlyTearDownsLeft()) ? shutdownMillis + POLL_MILLIS : 0;
     }
     if (shutdownMillis == 0) {
-      watch.stop();
+      watch.stop(TestStacks.sample(main)::lineOf);
     }
     tests.abandonRunningTests();
     main.interrupt();
@@ -69,6 +71,16 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
     Threads.current().inRuntime = false; // The agent writes its report before the program halts.
     Runtime.getRuntime().halt(0);
     return true;
+  }
+
+  private boolean isStuck(Watchdog watchdog, Thread main) {
+    TestWatch.Phase phase = watch.phase();
+    TestStacks threads = TestStacks.sample(main);
+    return watchdog.isOverdue(
+        threads.hasOwnLimit() ? new Object() : phase,
+        threads.stacks(),
+        launch.patience().getOrDefault(phase.test(), launch.setUpPatience()),
+        System.nanoTime() / 1_000_000);
   }
 
   private static void pause(long millis) {

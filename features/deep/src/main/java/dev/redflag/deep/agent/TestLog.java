@@ -77,7 +77,7 @@ public final class TestLog {
     HOLDER,
     /** The directory or jar holds main code of the project. */
     CODE,
-    /** The test or the class was still running at the end of the grace period. */
+    /** The test or the class took too long, and was stopped at the line in the value. */
     STOPPED
   }
 

@@ -45,6 +45,8 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
    * @param since when the ordinary run started; earlier files belong to the user
    * @param deadline until when the first test may start, because the start is then paid for
    * @param end when a test that still runs is stopped
+   * @param patience by test, how many milliseconds it may wait at one line
+   * @param setUpPatience how long a set-up or a tear-down may do so
    */
   public record Launch(
       Framework framework,
@@ -55,7 +57,9 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
       Set<String> oldFiles,
       long since,
       long deadline,
-      long end) {}
+      long end,
+      Map<String, Long> patience,
+      long setUpPatience) {}
 
   public TestPlan {
     lastStarts = new TreeMap<>(lastStarts);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestWatch implements TestObserver {
   private static final int MAX_CAUSES = 50;
+
+  /**
+   * The time from one start or end of a test or a set-up to the next.
+   *
+   * @param test the key of the running test, or else an empty string
+   */
+  record Phase(long number, String test) {}
 
   /** By mark, the flags of {@link JvmHook} since the last test ended. */
   final byte[] entered;
@@ -45,9 +53,11 @@ final class TestWatch implements TestObserver {
   private final Set<String> admittedClasses = new HashSet<>();
 
   private final Set<String> ended = new HashSet<>();
-  private final Turns turns;
+  private final StepOrder order;
   private String lastClass = "";
+  private String lastAdmitted = "";
   private long lastEnd = now();
+  private long events;
   private boolean hasStartedTest;
   private boolean isStopped;
 
@@ -56,10 +66,10 @@ final class TestWatch implements TestObserver {
     this.plan = plan;
     this.isWorker = isWorker;
     this.entered = new byte[plan == null ? MethodMarks.COUNT : 0];
-    this.turns =
+    this.order =
         (plan == null || plan.launch() == null)
-            ? new Turns(Map.of(), Set.of())
-            : new Turns(plan.lastStarts(), plan.launch().followers());
+            ? new StepOrder(Map.of(), Set.of())
+            : new StepOrder(plan.lastStarts(), plan.launch().followers());
   }
 
   private static long now() {
@@ -79,10 +89,22 @@ final class TestWatch implements TestObserver {
             .allMatch(test -> ended.contains(test.getKey()) || now() > test.getValue());
   }
 
-  /** Logs what is running, and lets no further test start. */
-  synchronized void stop() {
+  synchronized Phase phase() {
+    return new Phase(
+        events,
+        running.keySet().stream()
+            .filter(TestCase::isRunningTest)
+            .map(test -> TestPlan.keyOf(test.name()))
+            .findFirst()
+            .orElse(""));
+  }
+
+  /** Logs what is running, given the line at which each waits, and lets no further test start. */
+  synchronized void stop(UnaryOperator<String> lines) {
     isStopped = true;
-    causes(null).forEach(name -> log.add(TestLog.Kind.STOPPED, name, ""));
+    // JUnit 4 reports no class, but asks for its tests before it sets it up.
+    (running.isEmpty() ? List.of(lastAdmitted) : causes(null))
+        .forEach(name -> log.add(TestLog.Kind.STOPPED, name, lines.apply(name)));
   }
 
   @Override
@@ -100,7 +122,10 @@ final class TestWatch implements TestObserver {
     if (lastStart > 0 && launch != null && !hasStartedTest) {
       lastStart = Math.max(lastStart, launch.deadline());
     }
-    boolean isLeftOut = isStopped || now() > lastStart || turns.isTooEarly(name, now());
+    boolean isLeftOut = isStopped || now() > lastStart || order.isTooEarly(name, now());
+    if (!isLeftOut) {
+      lastAdmitted = TestId.classOf(TestPlan.keyOf(name));
+    }
     if (!isLeftOut && name.indexOf('#') < 0) {
       admittedClasses.add(name);
     }
@@ -118,13 +143,14 @@ final class TestWatch implements TestObserver {
 
   @Override
   public Turn turnOf(String name) {
-    return turns.of(name);
+    return order.of(name);
   }
 
   @Override
   public synchronized void onStart(TestCase test) {
+    events++;
     JvmHook.onTestStart();
-    turns.onStart(test.name());
+    order.onStart(test.name());
     running.put(test, now());
     lastClass = TestId.classOf(TestPlan.keyOf(test.name()));
     unclaimed.forEach(effect -> charge(lastClass, effect));
@@ -162,6 +188,7 @@ final class TestWatch implements TestObserver {
   @Override
   public synchronized void onFinish(
       TestCase test, boolean isTest, TestExtension.@Nullable Result result) {
+    events++;
     Long start = running.remove(test);
     String key = TestPlan.keyOf(test.name());
     if (start == null || result == null || isWorker) {

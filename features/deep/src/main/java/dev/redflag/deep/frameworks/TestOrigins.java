@@ -164,6 +164,7 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     String name = Junit4Node.nameOf(description);
     select(description);
     String container = suites.getOrDefault(name, TestId.classOf(name));
+    listener.onSelected(container, Map.of()); // A runner may announce no test before it runs.
     listener.onTest(name, new Origin(Framework.JUNIT4, "-", container, Map.of(), limitsOfRunner()));
     return true;
   }

@@ -10,7 +10,7 @@ import java.util.Set;
  * Separates rehearsals and twins in a JVM that runs both. Twins come last, because the rows that
  * they leave could hide a race from a rehearsal. Callers synchronize, except for {@link #of}.
  */
-final class Turns {
+final class StepOrder {
   private final TestPlan rehearsed;
   private final TestPlan twinned;
 
@@ -18,7 +18,7 @@ final class Turns {
   private final Map<String, Long> awaited = new HashMap<>();
 
   /** Divides the tests of a plan, given those that run as twins after the rehearsals. */
-  Turns(Map<String, Long> lastStarts, Set<String> followers) {
+  StepOrder(Map<String, Long> lastStarts, Set<String> followers) {
     Map<String, Long> first = new HashMap<>();
     Map<String, Long> last = new HashMap<>();
     lastStarts.forEach((test, time) -> (followers.contains(test) ? last : first).put(test, time));

@@ -1,0 +1,160 @@
+package dev.redflag.dist;
+
+import static dev.redflag.dist.SmallProject.Framework.JUNIT4;
+import static dev.redflag.dist.SmallProject.Framework.JUPITER;
+import static dev.redflag.dist.SmallProject.Framework.TESTNG;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** That one bad test or one unusual library costs a deep search little. */
+@Tag("full")
+@ParameterizedClass
+@MethodSource("dev.redflag.dist.SmallProject#tools")
+class DeepFaultsIT {
+  private final String tool;
+
+  DeepFaultsIT(String tool) {
+    this.tool = tool;
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stopDaemon(String tool) throws IOException {
+    if (!tool.equals(SmallProject.MAVEN)) {
+      GradlePluginIT.stopDaemon(tool);
+    }
+  }
+
+  private static final String TARIFFS =
+      """
+      public class Tariffs {
+        final java.util.concurrent.atomic.AtomicInteger users = new java.util.concurrent.atomic.AtomicInteger();
+        public boolean isOnlyMine() { Tickets.next(); return users.incrementAndGet() == 1; }
+      }
+      """;
+
+  @Test
+  void aBlockedTestIsStoppedAndTheOthersGoOn() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.test(
+        """
+        import java.net.*;
+        @TestMethodOrder(MethodOrderer.MethodName.class) class ShopTest {
+          @Test void blocks() throws IOException {
+            if (!Calls.log("blocks")) try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) { server.accept(); }
+          }
+          @Test void counts() { Tickets.next(); }
+        }
+        """);
+
+    assertThat(project.run("deep").failed())
+        .contains(
+            "Redflag stopped it at com.acme.ShopTest.blocks(ShopTest.java:5): ShopTest#blocks.",
+            "Twins finished 1 of 2 tests.",
+            "1. Proved race: com.acme.Tickets.last");
+  }
+
+  @Test
+  void aBlockedSetUpCostsOnlyItsClass() throws IOException {
+    SmallProject project = new SmallProject(tool, JUNIT4);
+    project.configureTests("", "");
+    project.test("public class AddsTest { @Test public void adds() { Sums.twice(1); } }");
+    project.test("public class TwiceTest { @Test public void adds() { Sums.twice(1); } }");
+    project.test(
+        """
+        public class ShopTest {
+          @BeforeClass public static void start() throws IOException { if (!Calls.log("starts")) new Semaphore(0).acquireUninterruptibly(); }
+          @Test public void adds() { Sums.twice(1); }
+        }
+        """);
+
+    assertThat(project.run("deep").passed())
+        .contains(
+            "Twins finished 2 of 3 tests.",
+            "com.acme.ShopTest.start(ShopTest.java:3): ShopTest#adds.");
+  }
+
+  @Test
+  void theDefaultMockMakerOfMockito3HasNoStaticMocks() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.depend("org.mockito:mockito-core:3.6.0");
+    project.test(
+        """
+        @TestMethodOrder(MethodOrderer.MethodName.class) class TicketsTest {
+          @Test void aMock() { org.mockito.Mockito.mock(Runnable.class).run(); }
+          @Test void counts() { Tickets.next(); }
+        }
+        """);
+
+    assertThat(project.run("deep").failed())
+        .contains("Twins finished 2 of 2 tests.", "1. Proved race: com.acme.Tickets.last");
+  }
+
+  private void assertOwnArguments(SmallProject.Framework framework, String test)
+      throws IOException {
+    SmallProject project = new SmallProject(tool, framework);
+    project.main(TARIFFS);
+    project.configureTests("", "");
+    project.test(test);
+
+    assertThat(project.run("deep").failed())
+        .contains("Twins finished 1 of 1 test.", "1. Proved race: com.acme.Tickets.last");
+    assertThat(project.calls()).hasSize(6).containsOnly("true");
+  }
+
+  @Test
+  void eachTwinOfJupiterHasItsOwnArguments() throws IOException {
+    assertOwnArguments(
+        JUPITER,
+        """
+        import org.junit.jupiter.params.*; import org.junit.jupiter.params.provider.*;
+        class TariffsTest {
+          static List<Tariffs> all() { return List.of(new Tariffs(), new Tariffs()); }
+          @ParameterizedTest @MethodSource("all") void looksUp(Tariffs tariffs) throws IOException { Calls.log("" + tariffs.isOnlyMine()); }
+        }
+        """);
+  }
+
+  @Test
+  void eachTwinOfJunit4HasItsOwnArguments() throws IOException {
+    assertOwnArguments(
+        JUNIT4,
+        """
+        import org.junit.runners.Parameterized;
+        @org.junit.runner.RunWith(Parameterized.class) public class TariffsTest {
+          @Parameterized.Parameters public static List<Tariffs> all() { return List.of(new Tariffs(), new Tariffs()); }
+          @Parameterized.Parameter public Tariffs tariffs;
+          @Test public void looksUp() throws IOException { Calls.log("" + tariffs.isOnlyMine()); }
+        }
+        """);
+  }
+
+  @Test
+  void eachTwinOfTestNgHasItsOwnArguments() throws IOException {
+    assertOwnArguments(
+        TESTNG,
+        """
+        public class TariffsTest {
+          @DataProvider public Object[][] all() { return new Object[][] {{new Tariffs(), 1}, {new Tariffs(), 1}}; }
+          @Test(dataProvider = "all") public void looksUp(Tariffs tariffs, int zone) throws IOException { Calls.log("" + tariffs.isOnlyMine()); }
+        }
+        """);
+  }
+
+  @Test
+  void aTestOfTestNgThatTheAgentSkipsHasNotFailed() throws IOException {
+    SmallProject project = new SmallProject(tool, TESTNG);
+    project.configureTests("", "");
+    project.test(
+        "public class OvenTest { @Test public void bakes() { Sums.twice(1); } @Test public void cools() {} }");
+
+    assertThat(project.run("deep", "disabledTests=*#cools").passed())
+        .contains("Twins finished 1 of 1 test.")
+        .doesNotContain("they failed");
+  }
+}
