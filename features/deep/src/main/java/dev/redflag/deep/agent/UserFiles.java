@@ -78,12 +78,12 @@ final class UserFiles {
         };
     Path lost = null;
     for (Path path : changed) {
-      if (path == null || isScratch(path) || !isUsers(path)) {
-        continue;
-      } else if (keepsContent(detail)) {
-        onAppend.accept(path);
-      } else if (lost == null) {
-        lost = path;
+      if (path != null && !isScratch(path) && isUsers(path)) {
+        if (keepsContent(detail)) {
+          onAppend.accept(path);
+        } else if (lost == null) {
+          lost = path;
+        }
       }
     }
     return lost == null ? null : OutsideEffect.ofFile(lost);
