@@ -54,7 +54,7 @@ class DeepBuildIT {
     assertThat(log)
         .containsOnlyOnce("1. Proved race: com.acme.Cart.total")
         .containsOnlyOnce("Inside dependencies, ")
-        .doesNotContain("  2. Proved");
+        .doesNotContain("  2. Proved", " SKIPPED");
     assertThat(shop.namedTests(Maven.REPORT)).contains("com.acme.app.CartTest#addsConcurrently");
   }
 
