@@ -37,9 +37,13 @@ class OneBugIT {
   }
 
   private static Outcome run(String options, String... arguments) {
+    return runProgram("programs.Structures", options, arguments);
+  }
+
+  private static Outcome runProgram(String program, String options, String... arguments) {
     List<String> words = new ArrayList<>(List.of(("run " + options).strip().split(" ", -1)));
     words.addAll(List.of("--", Jdk.running().java().toString(), "-XX:TieredStopAtLevel=1"));
-    words.addAll(List.of("-cp", PROGRAMS, "programs.Structures"));
+    words.addAll(List.of("-cp", PROGRAMS, program));
     words.addAll(List.of(arguments));
     return redflag(words);
   }
@@ -73,6 +77,17 @@ class OneBugIT {
     assertThat(matches(console, "Fix: hold one lock around each whole use of .*\\.(\\w+), or"))
         .containsExactlyInAnyOrder(
             "names", "chained", "chain", "ring", "struct", "stacks", "stacks");
+  }
+
+  @Test
+  void preparingFieldsDoesNotCoupleThemAndAnEnclosingInstanceIsNoHolder() {
+    String text = runProgram("programs.PreparedServer", "").stderr();
+    assertThat(matches(text, "(?m)^  \\d+\\. programs\\.(\\S+)"))
+        .as(text)
+        .contains("PreparedServer.mode", "PreparedServer.isOpen", "PreparedServer.requests")
+        .hasSize(4);
+    assertThat(matches(text, "Part of: (.*)")).containsExactly("programs.PreparedServer");
+    assertThat(text).doesNotContain("this$0");
   }
 
   @Test

@@ -1,11 +1,13 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.agent.context.FieldChanges.Call;
 import dev.redflag.agent.context.FieldChanges.Change;
 import dev.redflag.agent.context.FieldChanges.Dependence;
 import dev.redflag.agent.context.FieldChanges.Kind;
 import dev.redflag.agent.context.ProgramCode.Code;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +28,8 @@ import org.objectweb.asm.tree.MethodNode;
  *
  * <p>Two mutable fields are coupled if one indexes the other or goes into its value, or if one
  * method changes both. A counter or a boolean that is only changed beside other fields joins one
- * structure, and does not connect two. Counters do not couple each other that way.
+ * structure, and does not connect two. Counters do not couple each other that way. A method that
+ * resets several fields prepares the object, and does not couple the primitives among them.
  */
 final class CoupledFields {
   private static final int MAX_CALL_DEPTH = 2;
@@ -108,6 +111,10 @@ final class CoupledFields {
         && ((field.access & Opcodes.ACC_VOLATILE) == 0 || field.desc.startsWith("["));
   }
 
+  private static boolean isPrimitive(FieldNode field) {
+    return field.desc.length() == 1;
+  }
+
   private static boolean isBoolean(FieldNode field) {
     return field.desc.equals("Z");
   }
@@ -147,10 +154,15 @@ final class CoupledFields {
   /** Couples what a method changes itself with all that it changes, also through its calls. */
   private void coupleChanges(FieldChanges method, Set<FieldNode> bystanders) {
     Map<FieldNode, Kind> direct = new LinkedHashMap<>();
-    addChanges(method, direct, MAX_CALL_DEPTH);
+    addChanges(method, direct, MAX_CALL_DEPTH, false);
     Map<FieldNode, Kind> all = new LinkedHashMap<>();
     if (!direct.isEmpty()) {
-      addChanges(method, all, 0);
+      addChanges(method, all, 0, false);
+    }
+    if (Collections.frequency(all.values(), Kind.RESET) > 1) {
+      all.entrySet()
+          .removeIf(change -> change.getValue() == Kind.RESET && isPrimitive(change.getKey()));
+      direct.keySet().retainAll(all.keySet());
     }
     for (FieldNode one : direct.keySet()) {
       for (FieldNode other : all.keySet()) {
@@ -167,25 +179,29 @@ final class CoupledFields {
   private boolean isCount(FieldNode field, @Nullable Kind change) {
     return counters.contains(field)
         || isBoolean(field)
-        || (change == Kind.RESET && field.desc.length() == 1);
+        || (change == Kind.RESET && isPrimitive(field));
   }
 
   private boolean hasJoined(FieldNode field, Set<FieldNode> bystanders) {
     return bystanders.contains(field) && structures.getOrDefault(field, Set.of()).size() > 1;
   }
 
-  private void addChanges(FieldChanges method, Map<FieldNode, Kind> changed, int depth) {
+  private void addChanges(
+      FieldChanges method, Map<FieldNode, Kind> changed, int depth, boolean hasFreshArguments) {
     for (Change change : method.changes()) {
       FieldNode field = declarationOf(change.field());
       if (field != null) {
-        changed.merge(field, change.kind(), (known, next) -> known == Kind.RESET ? next : known);
+        Kind kind =
+            (hasFreshArguments && change.kind() == Kind.ARGUMENT) ? Kind.RESET : change.kind();
+        changed.merge(field, kind, (known, next) -> known == Kind.RESET ? next : known);
       }
     }
-    for (MethodInsnNode call :
-        depth < MAX_CALL_DEPTH ? method.calls() : List.<MethodInsnNode>of()) {
-      Code callee = isInHierarchy(call.owner) ? program.codeOf(call) : null;
+    for (Call call : depth < MAX_CALL_DEPTH ? method.calls() : List.<Call>of()) {
+      MethodInsnNode instruction = call.instruction();
+      Code callee = isInHierarchy(instruction.owner) ? program.codeOf(instruction) : null;
       if (callee != null) {
-        addChanges(callee.type().changesOf(callee.method()), changed, depth + 1);
+        addChanges(
+            callee.type().changesOf(callee.method()), changed, depth + 1, call.hasFreshArguments());
       }
     }
   }

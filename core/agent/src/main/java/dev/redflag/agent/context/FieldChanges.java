@@ -7,10 +7,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * What one method does with instance fields. A field stands for the array in it, too.
@@ -19,8 +21,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * @param dependences the pairs of fields of which one indexes the other, or goes into its value
  * @param calls the calls of instance methods
  */
-record FieldChanges(
-    List<Change> changes, List<Dependence> dependences, List<MethodInsnNode> calls) {
+record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Call> calls) {
   static final FieldChanges NONE = new FieldChanges(List.of(), List.of(), List.of());
 
   /** How a write computes its value. */
@@ -29,11 +30,16 @@ record FieldChanges(
     RESET,
     /** It is a number that is computed from the old one. */
     COUNT,
+    /** It is a number or a boolean that the caller has passed. */
+    ARGUMENT,
     OTHER
   }
 
   /** A write of a field, or of an element of its array. */
   record Change(FieldInsnNode field, Kind kind) {}
+
+  /** A call, and whether each of its arguments is a constant or a new object. */
+  record Call(MethodInsnNode instruction, boolean hasFreshArguments) {}
 
   /** A field whose value or element depends on another field. */
   record Dependence(FieldInsnNode field, FieldInsnNode on) {}
@@ -78,7 +84,11 @@ record FieldChanges(
         holdersOf(new Operand(code, insn, 2))
             .forEach(array -> changes.add(new Change(array, Kind.OTHER)));
       } else if (opcode != Opcodes.INVOKESTATIC && !call.name.equals("<init>")) {
-        calls.add(call);
+        boolean hasFreshArguments =
+            IntStream.range(0, ProgramCode.passedOperands(call))
+                .mapToObj(depth -> producersOf(new Operand(code, call, depth)))
+                .allMatch(producers -> producers.stream().allMatch(FieldChanges::isFresh));
+        calls.add(new Call(call, hasFreshArguments));
       }
     }
   }
@@ -90,6 +100,8 @@ record FieldChanges(
       kind = Kind.COUNT;
     } else if (inputs.isEmpty() && producersOf(value).stream().allMatch(FieldChanges::isFresh)) {
       kind = Kind.RESET;
+    } else if (isNumber && producersOf(value).stream().allMatch(VarInsnNode.class::isInstance)) {
+      kind = Kind.ARGUMENT;
     }
     changes.add(new Change(field, kind));
     addDependences(field, inputs);

@@ -211,7 +211,10 @@ final class Owners {
         .orElse(null);
   }
 
-  /** Returns the field that holds the owner. If the accesses disagree, the first name is taken. */
+  /**
+   * Returns the field that holds the owner. If the accesses disagree, the first name is taken. The
+   * compiler's field for an enclosing instance is not in the source, so it does not count.
+   */
   private @Nullable Holder holderOf(Member member, RaceRecord race) {
     Holder first = null;
     for (AccessRecord access : accessesOf(race).toList()) {
@@ -229,6 +232,7 @@ final class Owners {
               : new ObjectTrace(program, race, access)
                   .holderIn(className -> !inherits(className, member.className()));
       if (holder != null
+          && !holder.name().startsWith("this$")
           && program.mayHold(holder.type().getClassName().replace("[]", ""), member.className())) {
         first = FindingContexts.first(first, holder);
       }
