@@ -23,6 +23,8 @@ public enum HotCounts {
   static final boolean ON = HotSites.LIMITS.counted();
 
   private final String label;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Counting is what the constants are for.
   private final StripedCounter count = new StripedCounter();
 
   HotCounts(String label) {
