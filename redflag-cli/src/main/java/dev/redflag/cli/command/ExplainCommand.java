@@ -30,6 +30,9 @@ final class ExplainCommand extends Subcommand {
           "target/redflag/redflag.json",
           "build/reports/redflag/redflag.json");
 
+  private static final String ADD_A_FILE =
+      "to explain a finding of redflag run, add the file that its option --json has written";
+
   @Parameters(
       index = "0",
       paramLabel = "ID",
@@ -57,14 +60,23 @@ final class ExplainCommand extends Subcommand {
     if (ofClass != null) {
       return ofClass;
     }
-    if (files.isEmpty()) {
-      files = REPORTS.stream().map(Path::of).filter(Files::isRegularFile).toList();
+    if (!files.isEmpty()) {
+      return explain(files);
     }
-    if (files.isEmpty()) {
-      throw CommandException.usage(
-          "'" + id + "' is not a pattern; to explain a finding, add the file that contains it");
+    List<Path> reports = REPORTS.stream().map(Path::of).filter(Files::isRegularFile).toList();
+    if (reports.isEmpty()) {
+      throw CommandException.usage("'" + id + "' is not a pattern; " + ADD_A_FILE);
     }
-    Run run = new SessionInput(spec.commandLine().getErr()).read(files);
+    try {
+      return explain(reports);
+    } catch (CommandException e) {
+      throw new CommandException(
+          e.status(), "in " + reports + ", " + e.getMessage() + "; " + ADD_A_FILE);
+    }
+  }
+
+  private String explain(List<Path> sources) throws CommandException {
+    Run run = new SessionInput(spec.commandLine().getErr()).read(sources);
     return FindingExplanation.of(run, id);
   }
 }
