@@ -41,13 +41,15 @@ public final class ElementHooks {
   /** Checks an array load, given the thread's state. */
   @DontInline
   public static void readArray(Object array, int index, int site, ThreadState t) {
-    readArrayInline(array, index, site, t);
+    if (needsCheck(array, index, 0, t, false)) { // Only a constant site has a cheap heat.
+      readArrayInline(array, index, site, t);
+    }
   }
 
   /** Checks an array load, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void readArrayInline(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, site, t, false)) {
+    if (needsCheck(array, index, SiteHeat.get(site), t, false)) {
       readElement(array, index, site, t);
     }
   }
@@ -79,13 +81,15 @@ public final class ElementHooks {
   /** Checks an array store, given the thread's state. */
   @DontInline
   public static void writeArray(Object array, int index, int site, ThreadState t) {
-    writeArrayInline(array, index, site, t);
+    if (needsCheck(array, index, 0, t, true)) {
+      writeArrayInline(array, index, site, t);
+    }
   }
 
   /** Checks an array store, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void writeArrayInline(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, site, t, true)) {
+    if (needsCheck(array, index, SiteHeat.get(site), t, true)) {
       writeElement(array, index, site, t);
     }
   }
@@ -129,12 +133,12 @@ public final class ElementHooks {
 
   @ForceInline
   private static boolean needsCheck(
-      Object array, int index, int site, ThreadState t, boolean write) {
+      Object array, int index, int heat, ThreadState t, boolean write) {
     return ON
         && array != null
         && !(AccessChecks.EPOCHS && LoneThread.skips(t, array))
         && !(AccessChecks.skipsRepetitions()
-            && CheckedRanges.contains(t, array, index, write, SiteHeat.get(site)));
+            && CheckedRanges.contains(t, array, index, write, heat));
   }
 
   @ForceInline

@@ -57,11 +57,10 @@ public final class FieldHooks {
   /** Checks a read of a field whose shadow words the caller has loaded. */
   @ForceInline
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
-    // Shared reads are tested out of line, because a larger test slows the program down more.
     if (EPOCHS
-        ? !t.skips(written, read) && !t.isPresent(read) && !t.isPresent(written)
+        ? !t.skips(written, read) && !t.hasReadUnfrozen(written, read)
         : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
-      sharedOrFirstRead(target, SiteBindings.slot(site), read, t, site);
+      frozenOrFirstRead(target, SiteBindings.slot(site), read, t, site);
     }
   }
 
@@ -162,11 +161,11 @@ public final class FieldHooks {
     }
   }
 
-  /** Checks a read that only a shared read word could still show to be redundant. */
+  /** Checks a read that the inlined test has not recognized, which may be a frozen one. */
   @DontInline
-  private static void sharedOrFirstRead(
+  private static void frozenOrFirstRead(
       Object target, long slot, long read, ThreadState t, int site) {
-    if (!(EPOCHS && t.hasReadShared(read))
+    if (!(EPOCHS && t.hasReadFrozen(read))
         && (slot <= 0 || !tryComplete(t, target, slot, site, false))) {
       checkRead(target, t, site);
     }

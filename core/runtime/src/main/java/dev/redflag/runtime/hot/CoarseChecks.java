@@ -39,6 +39,7 @@ public final class CoarseChecks {
             && (!write || areClear(t, shadow.footprints(false), from, to)));
   }
 
+  @DontInline
   private static boolean areClear(ThreadState t, @Nullable Footprint first, int from, int to) {
     for (Footprint other = first; other != null; other = other.next) {
       if (conflict(t, other, from, to) != Epoch.NONE) {

@@ -42,19 +42,30 @@ public final class WholeArrays {
       int to,
       int site,
       boolean write) {
-    boolean isHot = HotSites.use(site) && t.jdk.doubtOfReads == null;
-    boolean isCurrent = cached != null && !cached.isStale();
-    if (isHot && !isCurrent && YoungCells.tryRecordArray(t, array, site, write)) {
-      return null;
+    boolean isHot = HotSites.use(site);
+    if (cached != null && (!HotSites.ON || cached.isDivided)) {
+      return cached.isStale() ? t.arrays.shadowOf(array) : cached;
     }
-    if (isHot) {
+    return HotSites.ON
+        ? recordOrFindUndivided(t, array, from, to, site, write, isHot)
+        : t.arrays.shadowOf(array);
+  }
+
+  @DontInline
+  private static @Nullable TableShadow recordOrFindUndivided(
+      ThreadState t, Object array, int from, int to, int site, boolean write, boolean isHot) {
+    boolean mayBeCoarse = isHot && t.jdk.doubtOfReads == null;
+    if (mayBeCoarse) {
+      if (YoungCells.tryRecordArray(t, array, site, write)) {
+        return null;
+      }
       ShadowRoom.lookWhereGrown(); // A footprint does not reach the check of the exact rules.
     }
-    TableShadow shadow = cached != null && isCurrent ? cached : t.arrays.shadowOf(array);
-    if (!HotSites.ON || shadow.isDivided || t.inRuntime) {
+    TableShadow shadow = t.arrays.shadowOf(array);
+    if (shadow.isDivided || t.inRuntime) {
       return shadow;
     }
-    if (isHot && tryRecord(t, shadow, from, to, site, write)) {
+    if (mayBeCoarse && tryRecord(t, shadow, from, to, site, write)) {
       return null;
     }
     ArrayOrder.onExactAccess(t, shadow, site, write);
@@ -78,10 +89,13 @@ public final class WholeArrays {
     if (shadow == null) {
       return YoungCells.tryRecordArray(t, array, site, write);
     }
-    return !t.inRuntime && !shadow.isStale() && tryRecord(t, shadow, index, index + 1, site, write);
+    return !shadow.isDivided
+        && !t.inRuntime
+        && !shadow.isStale()
+        && tryRecord(t, shadow, index, index + 1, site, write);
   }
 
-  @ForceInline
+  @DontInline
   private static boolean tryRecord(
       ThreadState t, TableShadow shadow, int first, int end, int site, boolean write) {
     int from = Math.max(first, 0);

@@ -6,6 +6,7 @@ import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.reflect.Array;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -44,6 +45,7 @@ public final class YoungCells {
   }
 
   /** Records an access at a hot site to the structure of a JDK object, if it is or can be young. */
+  @DontInline
   public static boolean tryRecord(ThreadState t, Object object, int site, boolean write) {
     if (!ON || t.heldReads != null || t.inRuntime) {
       return false;

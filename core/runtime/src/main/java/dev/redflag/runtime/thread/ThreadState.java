@@ -358,7 +358,7 @@ public final class ThreadState {
 
   private void takePlace() {
     readMark = ReaderMark.of(epoch, place);
-    readMarkMask = ReaderMark.mask(place);
+    readMarkMask = ReaderMark.mask(place) | Long.MIN_VALUE; // A FrozenWord has no marks.
   }
 
   /**
@@ -372,25 +372,30 @@ public final class ThreadState {
 
   /**
    * Whether the words of a location tell of an access that stands for a read now: {@link
-   * #isPresent} of either, or the thread's mark. Written out, since each method that a hook calls
-   * takes from what HotSpot inlines of the program.
+   * #isPresent} of either, the thread's mark, or its frozen read.
    */
   @ForceInline
   public boolean hasRead(long written, long read) {
-    return ((read ^ epoch) & Epoch.MASK) == 0
-        || ((written ^ epoch) & Epoch.MASK) == 0
-        || hasReadShared(read);
+    return hasReadUnfrozen(written, read) || hasReadFrozen(read);
   }
 
-  /** Returns true if a read word is shared, and shows a read of the thread's present epoch. */
+  /**
+   * The part of {@link #hasRead} that is inlined for a field. It is written out, because each
+   * method that a hook calls takes from what HotSpot inlines of the program.
+   */
   @ForceInline
-  public boolean hasReadShared(long read) {
-    if (FrozenWord.isFrozen(read)) {
-      long[] plane = frozenReads;
-      int ticket = FrozenWord.ticket(read);
-      return ticket < plane.length && isPresent(plane[ticket]);
-    }
-    return ((read ^ readMark) & readMarkMask) == 0;
+  public boolean hasReadUnfrozen(long written, long read) {
+    return ((read ^ epoch) & Epoch.MASK) == 0
+        || ((written ^ epoch) & Epoch.MASK) == 0
+        || ((read ^ readMark) & readMarkMask) == 0;
+  }
+
+  /** Returns true if a location is frozen, and the thread has read it in its present epoch. */
+  @ForceInline
+  public boolean hasReadFrozen(long read) {
+    long[] plane = frozenReads;
+    int ticket = FrozenWord.ticket(read);
+    return FrozenWord.isFrozen(read) && ticket < plane.length && isPresent(plane[ticket]);
   }
 
   /** Makes the thread work for a test. In another test, it takes its first stack traces again. */
