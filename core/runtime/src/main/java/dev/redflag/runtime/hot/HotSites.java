@@ -75,12 +75,6 @@ public final class HotSites {
     return heat < 0;
   }
 
-  /** Returns true if a site is not hot, but may become so. */
-  static boolean isWarming(int site) {
-    int heat = SiteHeat.get(site);
-    return heat >= 0 && heat != COOLED;
-  }
-
   @DontInline
   private static void count(int site, int uses) {
     if (SiteHeat.tryReplace(site, uses - 1, uses) && (uses & REVIEW_MASK) == 0) {
