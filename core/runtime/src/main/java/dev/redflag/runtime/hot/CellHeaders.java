@@ -75,6 +75,12 @@ final class CellHeaders {
     return (header & LOCK_BITS) == UNLOCKED && lap(header) != 0;
   }
 
+  /** Returns true if an object with a hash has a cell number, as far as this thread can see. */
+  static boolean hasNumber(Object object, int hash) {
+    long header = find(object, hash);
+    return header != UNKNOWN && number(header) >= FIRST_NUMBER;
+  }
+
   /** Returns false for the few numbers whose hash would look like none. */
   @ForceInline
   static boolean isUsable(long number) {

@@ -32,10 +32,18 @@ public final class HotSites {
   /** The most slow paths that one call on a JDK object takes. */
   private static final int USES_PER_CALL = 4;
 
-  /* A heat is one of these values, or the number of slow paths that a cold site has taken. */
-  private static final int HOT = -1;
-  private static final int HOT_WITHOUT_FREEZING = -2;
+  /** The revisits that a hot site must have left to the table before it keeps them in the cell. */
+  private static final int REVISITS = 16 * LIMITS.period();
+
+  /*
+   * A heat is COOLED, or the number of slow paths that a cold site has taken, or it is negative:
+   *
+   *   | HOT | NO_FREEZING | SCATTERS | revisits (29) |
+   */
   private static final int COOLED = Integer.MAX_VALUE;
+  private static final int HOT = 1 << 31;
+  private static final int NO_FREEZING = 1 << 30;
+  private static final int SCATTERS = 1 << 29;
 
   /** The project's sites that are worth resetting at the next test. Guarded by the class. */
   private static int[] warm = new int[16];
@@ -149,12 +157,44 @@ public final class HotSites {
 
   /** Returns true if a site is hot, and nothing that it froze was written afterwards. */
   static boolean mayFreeze(int site) {
-    return SiteHeat.get(site) == HOT;
+    return (SiteHeat.get(site) & (HOT | NO_FREEZING)) == HOT;
   }
 
   /** Notes that a variable which a site has frozen was written. */
   static void stopFreezing(int site) {
-    SiteHeat.tryReplace(site, HOT, HOT_WITHOUT_FREEZING);
+    mark(site, NO_FREEZING);
+  }
+
+  /** Returns true if a site is hot, and has written an array back and forth. */
+  static boolean scatters(int site) {
+    return (SiteHeat.get(site) & (HOT | SCATTERS)) == (HOT | SCATTERS);
+  }
+
+  /** Notes that a site has written an array back and forth. */
+  static void noteScattering(int site) {
+    mark(site, SCATTERS);
+  }
+
+  private static void mark(int site, int flag) {
+    int heat = SiteHeat.get(site);
+    if (heat < 0) {
+      SiteHeat.tryReplace(site, heat, heat | flag);
+    }
+  }
+
+  /**
+   * Counts a revisit: an access to a young object that its thread last used in an earlier phase.
+   * Returns true if the site has had so many that its objects are evidently not divided among
+   * threads, which would have cooled it.
+   */
+  @ForceInline
+  static boolean tryRevisit(int site) {
+    int heat = SiteHeat.get(site);
+    boolean isUsual = (heat & (SCATTERS - 1)) >= REVISITS;
+    if (heat < 0 && !isUsual) {
+      SiteHeat.tryReplace(site, heat, heat + 1);
+    }
+    return heat < 0 && isUsual;
   }
 
   /** Takes back what the rules have lent to a thread that ends. */

@@ -6,6 +6,8 @@ import dev.redflag.runtime.shadow.EarlierHistory;
 import dev.redflag.runtime.shadow.Footprint;
 import dev.redflag.runtime.shadow.Footprint.Kind;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.sync.SyncTable;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /** Moves the history of a {@linkplain YoungCells young object} into its new table entry. */
@@ -14,7 +16,7 @@ final class Promotion implements EarlierHistory {
   public void moveTo(TableShadow shadow, Object object) {
     long header = CellHeaders.find(object, shadow.hash());
     long number = CellHeaders.number(header);
-    if (header != CellHeaders.UNKNOWN && number < CellHeaders.FIRST_NUMBER) {
+    if (header == CellHeaders.UNKNOWN ? wasEntered(object) : number < CellHeaders.FIRST_NUMBER) {
       return;
     }
     if (shadow.holds() == TableShadow.Holds.STATE) {
@@ -32,6 +34,12 @@ final class Promotion implements EarlierHistory {
     } finally {
       CellRing.LOCK.held = 0;
     }
+  }
+
+  /** Returns true if {@link YoungCells#onFirstEnter} has found that an object has no cell. */
+  private static boolean wasEntered(Object object) {
+    SyncObject monitor = SyncTable.MONITORS.find(object);
+    return monitor != null && monitor.hash() != 0 && monitor.wasEntered;
   }
 
   @ReservedStackAccess
@@ -65,16 +73,21 @@ final class Promotion implements EarlierHistory {
   }
 
   /**
-   * Handles an object whose lap is hidden by another thread's lock, so that its hash may or may not
-   * be a number. The cell stays as it is, because it may belong to another object.
+   * Handles an object whose lap is hidden by a lock that no hook has seen, so that its hash may or
+   * may not be a number. The cell stays as it is, because it may belong to another object.
    */
   private static void copyPossibleCell(TableShadow shadow) {
     long number = CellRing.latestWith(shadow.hash());
-    if (number >= CellHeaders.FIRST_NUMBER && CellRing.holds(number)) {
+    if (number < CellHeaders.FIRST_NUMBER) {
+      return;
+    }
+    if (CellRing.holds(number)) {
       long cell = CellRing.address(number);
       long w = Memory.U.getLongVolatile(null, cell);
       long r = Memory.U.getLongVolatile(null, cell + Long.BYTES);
       inherit(shadow, Kind.OBJECTS, orNone(w), orNone(r));
+    } else if (CellRing.hasSummary(number)) {
+      inheritSummary(shadow, number, 0);
     }
   }
 

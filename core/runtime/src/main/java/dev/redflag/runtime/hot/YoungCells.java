@@ -3,6 +3,7 @@ package dev.redflag.runtime.hot;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ShadowTable;
+import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.reflect.Array;
@@ -12,8 +13,8 @@ import jdk.internal.vm.annotation.ForceInline;
 /**
  * Rule 2: an array or JDK object that is first accessed at a hot site gets a cell with two words
  * instead of a table entry. An object without an identity hash has no history, so that access
- * cannot race. The cell serves one thread, for one phase, at hot sites. Any other access looks the
- * object up in its table, and {@link Promotion} then moves the history there.
+ * cannot race. The cell serves one thread at hot sites, at first for one phase. Any other access
+ * looks the object up in its table, and {@link Promotion} then moves the history there.
  */
 public final class YoungCells {
   /** Threads often divide a longer array, and its table entry costs little in comparison. */
@@ -57,6 +58,17 @@ public final class YoungCells {
             && tryUpdate(t, object, CellHeaders.number(header), site, write);
   }
 
+  /**
+   * Ends an object's time in its cell, because it is used as a monitor. A lock can hide the header
+   * from other threads, so a later {@link Promotion} might not find the cell. The caller holds the
+   * monitor, which no thread has entered with this sync object before.
+   */
+  public static void onFirstEnter(Object monitor, SyncObject entry) {
+    if (ON && entry.hash() != 0 && CellHeaders.hasNumber(monitor, entry.hash())) {
+      (monitor.getClass().isArray() ? ShadowTable.ARRAYS : ShadowTable.STATES).get(monitor);
+    }
+  }
+
   /** Returns true if the thread has written a young object in its present epoch. */
   public static boolean isWrittenNow(ThreadState t, Object object) {
     long header = CellHeaders.load(object);
@@ -96,7 +108,7 @@ public final class YoungCells {
     long w = Memory.U.getLong(cell);
     long r = Memory.U.getLong(cell + Long.BYTES);
     long latest = Epoch.clock(w) > Epoch.clock(r) ? w : r;
-    if (w == CellRing.MOVED || r == CellRing.MOVED || !mayContinue(t, object, latest)) {
+    if (w == CellRing.MOVED || r == CellRing.MOVED || !mayContinue(t, object, latest, site)) {
       return false;
     }
     if (t.isPresent(w) || (!write && t.isPresent(r))) {
@@ -112,10 +124,11 @@ public final class YoungCells {
     return true;
   }
 
-  /** Threads do not divide a JDK object, so only a hand-over ends its time in the cell. */
+  /** Threads do not divide a JDK object, so news of another thread does not matter for it. */
   @ForceInline
-  private static boolean mayContinue(ThreadState t, Object object, long latest) {
+  private static boolean mayContinue(ThreadState t, Object object, long latest, int site) {
     return t.hot.isOfPhase(latest, t.epoch)
-        || (t.hot.isSinceHandOver(latest, t.epoch) && !object.getClass().isArray());
+        || (t.hot.isSinceHandOver(latest, t.epoch) && !object.getClass().isArray())
+        || (Epoch.thread(latest) == t.number && !t.isOfOther(latest) && HotSites.tryRevisit(site));
   }
 }

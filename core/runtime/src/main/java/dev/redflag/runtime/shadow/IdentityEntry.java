@@ -29,6 +29,11 @@ public abstract class IdentityEntry extends PhantomReference<Object> {
     this.hash = hash;
   }
 
+  /** Returns the identity hash of the referent, or 0 if the entry is in no hash table. */
+  public final int hash() {
+    return hash;
+  }
+
   /**
    * The referent, for reports and names; null where it is gone. The VM gives this load the strength
    * of the reference that it is made in.

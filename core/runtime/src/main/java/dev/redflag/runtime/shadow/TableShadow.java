@@ -166,11 +166,6 @@ public final class TableShadow extends IdentityEntry {
     return new TableShadow(null, 0, length, null, holds);
   }
 
-  /** Returns the identity hash of the object. */
-  public int hash() {
-    return hash;
-  }
-
   /** The number of locations. */
   public int length() {
     return length;
