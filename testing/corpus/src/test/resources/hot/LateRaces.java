@@ -51,6 +51,18 @@ public class LateRaces {
     return thread;
   }
 
+  /** Runs two steps in turn in two threads, the second while this thread holds a monitor. */
+  static void whileLocked(Object monitor, Step first, Step second) throws InterruptedException {
+    Thread one = at(0, first);
+    Thread two = at(2, second);
+    Turns.await(1);
+    synchronized (monitor) {
+      Turns.next();
+      two.join();
+    }
+    one.join();
+  }
+
   /** Starts a thread that runs a step in its turn. */
   static Thread at(int turn, Step step) {
     return start(
@@ -122,6 +134,105 @@ public class LateRaces {
               note(shared);
             }
           });
+    }
+  }
+
+  static class ListUnderOtherLock {
+    static void note(List<String> notes) {
+      notes.add("x");
+    }
+
+    /** A third thread's lock hides the header when the second thread looks for the cell. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        note(new ArrayList<>());
+      }
+      List<String> shared = new ArrayList<>();
+      whileLocked(shared, () -> note(shared), () -> note(shared));
+    }
+  }
+
+  static class OldArrayUnderOtherLock {
+    static void fill(int[] values) {
+      values[1] = 1;
+    }
+
+    /** The array outlives its cell before a third thread's lock hides the header. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        fill(new int[4]);
+      }
+      int[] shared = new int[4];
+      whileLocked(
+          shared,
+          () -> {
+            fill(shared);
+            for (int i = 0; i < 4 * HOT; i++) {
+              fill(new int[4]);
+            }
+          },
+          () -> fill(shared));
+    }
+  }
+
+  static class RevisitedArray {
+    static void fill(int[] values) {
+      values[1] = 1;
+    }
+
+    /** The site keeps arrays in their cells even after their thread has given work to another. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT / 2; i++) {
+        int[] values = new int[4];
+        fill(values);
+        new CountDownLatch(1).countDown();
+        fill(values);
+      }
+      int[] shared = new int[4];
+      fill(shared);
+      Thread other = at(1, () -> fill(shared));
+      fill(shared);
+      Turns.next();
+      other.join();
+    }
+  }
+
+  static class ReadOfOwnWrites {
+    static void fill(int[] values) {
+      for (int i = 0; i < values.length; i++) {
+        values[i] = i;
+        tick();
+      }
+    }
+
+    static int read(int[] values, int at) {
+      return values[at];
+    }
+
+    /** The other thread is ordered after the writes, but not after the read. */
+    static void run() throws Exception {
+      int[] shared = new int[HOT];
+      fill(shared);
+      for (int i = 0; i < HOT; i++) {
+        read(shared, i);
+        tick();
+      }
+      Object lock = new Object();
+      Thread other =
+          at(
+              1,
+              () -> {
+                synchronized (lock) {
+                  shared[7] = 1;
+                }
+              });
+      fill(shared);
+      synchronized (lock) {
+        Turns.keep(0);
+      }
+      read(shared, 7);
+      Turns.next();
+      other.join();
     }
   }
 

@@ -33,8 +33,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Races that begin after their sites have become hot, at the thresholds that users have. */
 class HotSitesIT {
   private static final List<String> EXACT =
-      List.of("Field", "NewList", "LockedList", "NewArray", "ReadMostly", "Recurring", "Collected");
-  private static final List<String> COARSE = List.of("OldList", "MapValue", "OldArray");
+      List.of(
+          "Field",
+          "NewList",
+          "LockedList",
+          "NewArray",
+          "ReadMostly",
+          "Recurring",
+          "Collected",
+          "ListUnderOtherLock");
+  private static final List<String> COARSE =
+      List.of(
+          "OldList",
+          "MapValue",
+          "OldArray",
+          "OldArrayUnderOtherLock",
+          "RevisitedArray",
+          "ReadOfOwnWrites");
   private static final List<String> RACE_FREE =
       List.of("OtherObject", "Halves", "Divided", "Interleaved", "HandOver", "Hashes");
 

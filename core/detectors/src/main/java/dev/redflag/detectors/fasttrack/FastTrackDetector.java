@@ -98,7 +98,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    if (HotSites.use(site) && tryStoreField(t, target, slot, site, write)) {
+    if (HotSites.use(site) && tryStore(t, target, slot, site, write, false)) {
       return true;
     }
     return counts(t) == null
@@ -109,9 +109,15 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @Override
   @ForceInline
   public boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
+    return tryStore(t, target, slot, site, write, true);
+  }
+
+  @ForceInline
+  private static boolean tryStore(
+      ThreadState t, Object target, long slot, int site, boolean write, boolean hasPass) {
     return !FastTrackAtomics.mayExist(target, site)
         && OwnerStores.tryRecord(
-            t, target, Slot.writeOffset(slot), Slot.readOffset(slot), site, write);
+            t, target, Slot.writeOffset(slot), Slot.readOffset(slot), site, write, hasPass);
   }
 
   @Override

@@ -33,7 +33,7 @@ final class OwnerAccesses {
         && index >= 0
         && index < shadow.length()
         && hasOnlyWords(shadow, RangedAccesses.state(shadow, index))
-        && OwnerStores.tryRecord(t, words, offset(i), offset(i + 1), site, write);
+        && OwnerStores.tryRecord(t, words, offset(i), offset(i + 1), site, write, false);
   }
 
   @ForceInline

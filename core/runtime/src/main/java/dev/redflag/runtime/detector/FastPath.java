@@ -84,7 +84,7 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
-  /** Like {@link #tryRecordOwnField}, but only by the rules for a site that is known to be hot. */
+  /** Like {@link #tryRecordOwnField}, for a hot site for which the thread has a pass. */
   default boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
     return false;
   }

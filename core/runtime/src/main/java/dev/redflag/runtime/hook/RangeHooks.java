@@ -19,6 +19,7 @@ import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.RacedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import java.lang.reflect.Array;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -35,6 +36,18 @@ public final class RangeHooks {
   /** A write of the elements from {@code from} up to, not including, {@code to}. */
   public static void writeRange(Object array, int from, int to, int site) {
     range(array, from, to, site, true);
+  }
+
+  /** Checks an access to a number of elements, unless they do not all lie in an array. */
+  @ForceInline
+  public static void counted(Object array, int from, int count, int site, boolean write) {
+    if (ON
+        && array != null
+        && array.getClass().isArray()
+        && from >= 0
+        && count <= Array.getLength(array) - from) {
+      run(array, from, from + count, Threads.current(), site, write);
+    }
   }
 
   private static void range(Object array, int from, int to, int site, boolean write) {

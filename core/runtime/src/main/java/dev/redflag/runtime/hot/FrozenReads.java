@@ -46,17 +46,19 @@ public final class FrozenReads {
   /**
    * Records a read of a frozen location at a hot site.
    *
+   * @param hasPass true if the caller has seen that the thread has a pass for the site
    * @return false if the exact rules must record the read
    */
   @ForceInline
-  public static boolean tryRecord(ThreadState t, Object base, long w, long r, int site) {
+  public static boolean tryRecord(
+      ThreadState t, Object base, long w, long r, int site, boolean hasPass) {
     long[] plane = t.frozenReads;
     int ticket = FrozenWord.ticket(r);
     if (ticket >= plane.length) {
       return false;
     }
     boolean isOrdered = w != Epoch.LOCKED && t.knows(w);
-    if (!isOrdered || t.isPresent(plane[ticket]) || !Passes.trySkipTrace(t, site)) {
+    if (!isOrdered || t.isPresent(plane[ticket]) || !(hasPass || Passes.trySkipTrace(t, site))) {
       return false;
     }
     t.epochUsed = true;

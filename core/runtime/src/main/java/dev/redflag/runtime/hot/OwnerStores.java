@@ -18,21 +18,31 @@ public final class OwnerStores {
    * beside its words and its readers.
    *
    * @param base the object that holds the words
+   * @param hasPass true if the caller has seen that the thread has a pass for the site
    * @return false if the exact rules must record the access
    */
   @ForceInline
   public static boolean tryRecord(
-      ThreadState t, Object base, long writeOffset, long readOffset, int site, boolean write) {
+      ThreadState t,
+      Object base,
+      long writeOffset,
+      long readOffset,
+      int site,
+      boolean write,
+      boolean hasPass) {
     long w = Memory.U.getLong(base, writeOffset);
     long r = Memory.U.getLong(base, readOffset);
-    if (t.heldReads != null || (HotCounts.ON && (write ? t.isPresent(w) : t.hasRead(w, r)))) {
+    if ((!hasPass && t.heldReads != null)
+        || (HotCounts.ON && (write ? t.isPresent(w) : t.hasRead(w, r)))) {
       return false;
     }
     if (!isOwn(t, r)) {
-      return !write && FrozenWord.isFrozen(r) && FrozenReads.tryRecord(t, base, w, r, site);
+      return !write
+          && FrozenWord.isFrozen(r)
+          && FrozenReads.tryRecord(t, base, w, r, site, hasPass);
     }
     boolean isOrdered = isOwn(t, w) || (!write && w != Epoch.LOCKED && t.knows(w));
-    if (!isOrdered || !Passes.trySkipTrace(t, site)) {
+    if (!isOrdered || !(hasPass || Passes.trySkipTrace(t, site))) {
       return false;
     }
     t.epochUsed = true;

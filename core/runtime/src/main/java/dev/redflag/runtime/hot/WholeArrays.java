@@ -95,7 +95,7 @@ public final class WholeArrays {
         && tryRecord(t, shadow, index, index + 1, site, write);
   }
 
-  @DontInline
+  @ForceInline
   private static boolean tryRecord(
       ThreadState t, TableShadow shadow, int first, int end, int site, boolean write) {
     int from = Math.max(first, 0);
@@ -103,7 +103,9 @@ public final class WholeArrays {
     if (from >= to || t.heldReads != null || !ArrayOrder.isOrdered(t, shadow, write)) {
       return false;
     }
-    if (!write && t.isPresent(shadow.lastWrite) && tryCoverByWrites(t, shadow, from, to)) {
+    Footprint writes = write ? null : ownWritesAround(t, shadow, from, to);
+    if (writes != null && t.isPresent(writes.word)) { // They stand for the read.
+      CheckedRanges.addCoarse(t, shadow.hash(), writes.from, writes.to, false);
       return true;
     }
     Footprint own = t.arrays.footprint(shadow, t.number, write);
@@ -115,10 +117,13 @@ public final class WholeArrays {
     boolean isNewThread = last == Epoch.NONE;
     if (isNewThread || (!t.hot.isOfPhase(last, t.epoch) && own.coversOlder())) {
       own.restart(now, from, to);
-    } else if (!write || own.touches(from, to) || allowsGaps(own, from)) {
+    } else if (!write || own.touches(from, to) || allowsGaps(own, from, site)) {
       own.add(now, from, to);
     } else {
       return false;
+    }
+    if (writes != null) {
+      own.widen(writes.from, writes.to); // A thread tends to read all that it has just written.
     }
     if (!t.isPresent(last)) {
       if (!ArrayOrder.tryConfirm(t, shadow, now, write, isNewThread)) {
@@ -131,25 +136,33 @@ public final class WholeArrays {
     return true;
   }
 
-  /** A read needs no record if the thread's writes of this epoch stand for it. */
+  /** Returns the thread's writes of its present phase, if their range contains a given one. */
   @ForceInline
-  private static boolean tryCoverByWrites(ThreadState t, TableShadow shadow, int from, int to) {
-    Footprint writes = shadow.footprints(true);
-    if (writes == null || !t.isPresent(writes.word) || from < writes.from || to > writes.to) {
-      return false;
+  private static @Nullable Footprint ownWritesAround(
+      ThreadState t, TableShadow shadow, int from, int to) {
+    if (!t.hot.isOfPhase(shadow.lastWrite, t.epoch)) {
+      return null;
     }
-    CheckedRanges.addCoarse(t, shadow.hash(), writes.from, writes.to, false);
-    return true;
+    Footprint writes = shadow.footprints(true);
+    boolean isOwn = writes != null && t.hot.isOfPhase(writes.word, t.epoch);
+    return isOwn && from >= writes.from && to <= writes.to ? writes : null;
   }
 
   @DontInline
-  private static boolean allowsGaps(Footprint own, int index) {
+  private static boolean allowsGaps(Footprint own, int index, int site) {
+    if (HotSites.scatters(site)) {
+      return true;
+    }
     boolean goesBackward = (own.reversals & 1) != 0;
     if (own.reversals < MIN_REVERSALS
         && (goesBackward ? index > own.lastOutside : index < own.lastOutside)) {
       own.reversals++;
     }
     own.lastOutside = index;
-    return own.reversals >= MIN_REVERSALS;
+    if (own.reversals < MIN_REVERSALS) {
+      return false;
+    }
+    HotSites.noteScattering(site);
+    return true;
   }
 }

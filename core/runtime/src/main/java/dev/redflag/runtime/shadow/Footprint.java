@@ -147,6 +147,17 @@ public final class Footprint {
     }
   }
 
+  /** Extends the present period's range over locations that may never be accessed. */
+  @ForceInline
+  public void widen(int start, int end) {
+    if (start < from || end > to) {
+      isPrecise = false;
+      Memory.U.storeFence();
+      from = Math.min(from, start);
+      to = Math.max(to, end);
+    }
+  }
+
   /** Returns true if a word that was read from here is certainly of an access to a location. */
   public boolean proves(long access, int location) {
     Memory.U.loadFence();

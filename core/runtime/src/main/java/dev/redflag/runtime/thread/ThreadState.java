@@ -367,7 +367,7 @@ public final class ThreadState {
    */
   @ForceInline
   public boolean isPresent(long word) {
-    return ((word ^ epoch) & Epoch.MASK) == 0;
+    return (word ^ epoch) << Epoch.SITE_BITS == 0;
   }
 
   /**
@@ -385,8 +385,8 @@ public final class ThreadState {
    */
   @ForceInline
   public boolean hasReadUnfrozen(long written, long read) {
-    return ((read ^ epoch) & Epoch.MASK) == 0
-        || ((written ^ epoch) & Epoch.MASK) == 0
+    return (read ^ epoch) << Epoch.SITE_BITS == 0
+        || (written ^ epoch) << Epoch.SITE_BITS == 0
         || ((read ^ readMark) & readMarkMask) == 0;
   }
 

@@ -11,6 +11,7 @@ import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.List;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Calls of JDK methods that access elements of the program's arrays: each access counts where the
@@ -33,8 +34,19 @@ public final class BulkCalls {
    * @param number the effect's number, with {@link BulkEffects#EXACT}, {@link BulkEffects#LENT} and
    *     {@link BulkEffects#LENT_BEFORE}
    */
-  @DontInline
+  @ForceInline
   public static void elements(Object receiver, Object array, int a, int b, int number, int site) {
+    BulkEffect copy = BulkEffects.ofCopy(number);
+    if (copy != null) {
+      RangeHooks.counted(array, a, b, site, copy.write());
+    } else {
+      anyElements(receiver, array, a, b, number, site);
+    }
+  }
+
+  @DontInline
+  private static void anyElements(
+      Object receiver, Object array, int a, int b, int number, int site) {
     if (array == null || isEntered(array, number) || isSkipped(array, number)) {
       return;
     }

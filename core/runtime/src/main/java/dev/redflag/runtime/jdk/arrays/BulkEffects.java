@@ -1,6 +1,8 @@
 package dev.redflag.runtime.jdk.arrays;
 
 import java.util.Arrays;
+import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Stable;
 
 /**
  * The effects that call sites name, by number. Filled by the weaver under this class's monitor; a
@@ -27,6 +29,9 @@ public final class BulkEffects {
   private static volatile BulkEffect[] effects = new BulkEffect[128];
   private static int count;
 
+  /** The first effects again, where the JIT compiler treats them as constants. */
+  @Stable private static final BulkEffect[] CONSTANT = new BulkEffect[1 << 10];
+
   private BulkEffects() {}
 
   /** Enters an effect; its number. */
@@ -37,7 +42,16 @@ public final class BulkEffects {
     }
     all[count] = effect;
     effects = all;
+    if (count < CONSTANT.length && effect.method() == null && effect.form() == RangeForm.AT_COUNT) {
+      CONSTANT[count] = effect;
+    }
     return count++;
+  }
+
+  /** Returns the effect of a call like {@code System.arraycopy}, and null for most others. */
+  @ForceInline
+  static BulkEffect ofCopy(int number) {
+    return number < CONSTANT.length ? CONSTANT[number] : null;
   }
 
   static BulkEffect effect(int number) {

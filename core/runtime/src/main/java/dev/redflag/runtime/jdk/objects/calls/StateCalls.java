@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.objects.calls;
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.jdk.objects.StateAccess;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
@@ -20,6 +21,8 @@ import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.TableShadow;
+import dev.redflag.runtime.site.SiteHeat;
+import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.LateTracking;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -113,7 +116,8 @@ public final class StateCalls {
     }
     if (call.way() == CallEffect.Way.NONE
         || t.inRuntime
-        || (call.skippable() && t.ignoresHistory())) {
+        || (call.skippable() && t.ignoresHistory())
+        || (HotSites.ON && call.ofElement() && isInCheckedRange(t, receiver, call, index, site))) {
       return;
     }
     try {
@@ -126,6 +130,15 @@ public final class StateCalls {
     } catch (Throwable error) {
       Faults.caught("call on a JDK object", error);
     }
+  }
+
+  /** As in {@link #isRedundant}, the call that has recorded the range has read the structure. */
+  @ForceInline
+  private static boolean isInCheckedRange(
+      ThreadState t, Object list, CallEffect call, int index, int site) {
+    Object array = Memory.U.getReference(list, call.through());
+    boolean write = call.way() == CallEffect.Way.WRITE_ELEMENT;
+    return array != null && CheckedRanges.contains(t, array, index, write, SiteHeat.get(site));
   }
 
   /** The most frequent case: an unconditional access to the receiver's own state. */

@@ -6,6 +6,7 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
@@ -188,6 +189,11 @@ public final class StateChecks {
   @DontInline
   private static boolean recordSlow(
       ThreadState t, TableShadow shadow, int location, boolean write, int site) {
+    if (HotSites.isHot(site)
+        && t.jdk.doubtOfReads == null
+        && FAST_PATH.tryRecordOwnElement(t, shadow, location, site, write)) {
+      return false;
+    }
     if (!shadow.findsRoom(location)) {
       return false;
     }
