@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,6 +86,84 @@ public final class LastUses {
     Set<Integer> set = new HashSet<>(numbers());
     Consumer<Integer> callback = handsOverAt(3, () -> set.clear());
     set.removeIf(n -> passing(callback, n) < 0);
+  }
+
+  static void safeLastAfterRemoval() {
+    Set<Integer> set = new HashSet<>(numbers());
+    Consumer<Integer> callback = handsOverAt(3, () -> set.clear());
+    set.removeIf(n -> passing(callback, n) == 1);
+  }
+
+  static void safeLastOfValuesAfterRemoval() {
+    Map<Integer, Integer> map = new TreeMap<>(Map.of(1, 1, 2, 2, 3, 3));
+    Consumer<Integer> callback = handsOverAt(3, () -> map.clear());
+    map.values().removeIf(n -> passing(callback, n) == 1);
+  }
+
+  static void safeLastOfValuesWithoutRemoval() {
+    Map<Integer, Integer> map = new HashMap<>(Map.of(1, 1, 2, 2));
+    Consumer<Integer> callback = handsOverAt(2, () -> map.clear());
+    map.values().removeIf(n -> passing(callback, n) < 0);
+  }
+
+  static void safeLastThatThrows() {
+    Set<Integer> set = new TreeSet<>(numbers());
+    Consumer<Integer> callback = handsOverAt(3, () -> set.clear());
+    try {
+      set.removeIf(n -> 6 / (3 - passing(callback, n)) == 3);
+    } catch (ArithmeticException expected) {
+      // The call ends in its last callback.
+    }
+  }
+
+  static void racyRemovalOfLast() {
+    Set<Integer> set = new HashSet<>(numbers());
+    Consumer<Integer> callback = handsOverAt(3, () -> set.contains(1));
+    set.removeIf(n -> passing(callback, n) == 3);
+  }
+
+  static void racyRemovalBeforeLast() {
+    Set<Integer> set = new HashSet<>(numbers());
+    unordered(() -> set.contains(1));
+    set.removeIf(n -> n == 1);
+  }
+
+  /** A list first tests all elements, and then removes them. */
+  static void racyLastOfListAfterRemoval() {
+    List<Integer> list = numbers();
+    Consumer<Integer> callback = handsOverAt(3, () -> list.contains(1));
+    list.removeIf(n -> passing(callback, n) == 1);
+  }
+
+  static void racyValueOfRemoveIf() {
+    Map<Integer, Integer> map = new HashMap<>(Map.of(1, 1, 2, 2));
+    unordered(() -> map.put(1, 3));
+    map.values().removeIf(n -> n < 0);
+  }
+
+  static void safeLastOfMax() {
+    Set<Integer> set = new HashSet<>(numbers());
+    Consumer<Integer> callback = handsOverAt(2, () -> set.clear());
+    Collections.max(set, (a, b) -> passing(callback, a - b));
+  }
+
+  static void safeLastOfMinOfWrapper() {
+    Map<Integer, Integer> map = new TreeMap<>(Map.of(1, 1, 2, 2));
+    Consumer<Integer> callback = handsOverAt(1, () -> map.clear());
+    Collections.min(
+        Collections.unmodifiableCollection(map.values()), (a, b) -> passing(callback, a - b));
+  }
+
+  static void racyFirstOfMax() {
+    Set<Integer> set = new HashSet<>(numbers());
+    Consumer<Integer> callback = handsOverAt(1, () -> set.add(4));
+    tolerate(() -> Collections.max(set, (a, b) -> passing(callback, a - b)));
+  }
+
+  static void racyLastOfListMax() {
+    List<Integer> list = numbers();
+    Consumer<Integer> callback = handsOverAt(2, () -> list.add(list.remove(0)));
+    tolerate(() -> Collections.max(list, (a, b) -> passing(callback, a - b)));
   }
 
   static void safeLastOfLoop() {

@@ -30,6 +30,7 @@ import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
 import dev.redflag.runtime.jdk.objects.calls.CountingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ModelVectors;
 import dev.redflag.runtime.jdk.objects.calls.MovingCalls;
+import dev.redflag.runtime.jdk.objects.calls.RemovingCalls;
 import dev.redflag.runtime.jdk.objects.calls.ResultEffects;
 import dev.redflag.runtime.jdk.objects.calls.StateCalls;
 import dev.redflag.runtime.jdk.objects.calls.StreamCalls;
@@ -661,6 +662,12 @@ public final class Hook {
   @Hidden
   public static void afterNext(Object iterator, Object traversed) {
     TraversalEnds.afterNext(iterator, traversed);
+  }
+
+  /** In the JDK's default {@code removeIf}, after it has removed an element. */
+  @Hidden
+  public static void afterRemove(Object collection) {
+    RemovingCalls.afterRemove(collection);
   }
 
   /** In the JDK, after a spliterator has delivered its elements or a stream has been evaluated. */

@@ -41,7 +41,7 @@ class LastUsesIT {
     assertThat(byMethod.keySet())
         .as(outcome.stderr())
         .containsExactlyInAnyOrderElementsOf(outcome.stdout().lines().toList())
-        .hasSize(14);
+        .hasSize(20);
     assertThat(byMethod.values())
         .allMatch(all -> all.stream().anyMatch(finding -> finding.confidence().equals("proved")));
     assertThat(List.of("racyInsertion", "racyInsertionOfOwnKey", "racyLookup"))

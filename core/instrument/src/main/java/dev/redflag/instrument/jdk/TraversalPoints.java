@@ -48,6 +48,8 @@ final class TraversalPoints {
       if (loops && called.equals("next")) {
         Emitter.before(code, insn).op(DUP); //                           iterator iterator
         Emitter.after(code, insn).op(SWAP).local(ALOAD, 0).call(Hooks.AFTER_NEXT); // element
+      } else if (loops && called.equals("remove")) {
+        Emitter.after(code, insn).local(ALOAD, 0).call(Hooks.AFTER_REMOVE);
       } else if (loops && called.equals("forEachRemaining")) {
         Emitter.before(code, insn).op(DUP2); //                          part action part action
         Emitter.after(code, insn).op(POP).call(Hooks.AFTER_SOURCE);

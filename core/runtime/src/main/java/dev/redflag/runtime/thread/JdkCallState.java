@@ -15,6 +15,9 @@ public final class JdkCallState {
   /** The calls in progress that run a callback, or may throw after they have made a change. */
   public @Nullable TriedCalls tried;
 
+  /** The last of those calls that has returned, for the hook that then receives its result. */
+  public TriedCalls.@Nullable Call returnedCall;
+
   /** Receives the thread's synchronization while it may run a callback; otherwise null. */
   public @Nullable CallbackOrder callbacks;
 

@@ -36,6 +36,9 @@ public final class TriedCalls {
     public int method;
     public int site;
 
+    /** True if a default method of the JDK runs the call, and reports each step of its iterator. */
+    public boolean usesIterator;
+
     /** The number of the calling method, by which its handlers name its calls. */
     int body;
 
@@ -74,6 +77,7 @@ public final class TriedCalls {
     call.method = method;
     call.site = site;
     call.body = body;
+    call.usesIterator = false;
     return depth++;
   }
 

@@ -94,6 +94,7 @@ public enum Hooks {
   ADAPTED("adapted", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)V"),
   STREAMED("streamed", "(Ljava/lang/Object;ZI)V"),
   AFTER_NEXT("afterNext", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
+  AFTER_REMOVE("afterRemove", "(Ljava/lang/Object;)V"),
   AFTER_SOURCE("afterSource", "(Ljava/lang/Object;)V"),
   CALLING_BY_METHOD(
       "callingByMethod",

@@ -18,6 +18,8 @@ import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.locations.StreamParts;
 import dev.redflag.runtime.jdk.objects.locations.StreamSources;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.site.Site;
+import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.CallbackOrder;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.TriedCalls.Call;
@@ -57,6 +59,7 @@ final class CallbackCalls {
       Memory.jdkClass("java.util.ConcurrentModificationException");
   private static final Class<?> ENUM_SET = Memory.jdkClass("java.util.EnumSet");
   private static final Class<?> ARRAY_DEQUE = Memory.jdkClass("java.util.ArrayDeque");
+  private static final Class<?> ARRAY_LIST = Memory.jdkClass("java.util.ArrayList");
   private static final Class<?> LINKED_LIST = Memory.jdkClass("java.util.LinkedList");
   private static final Class<?> WEAK_MAP = Memory.jdkClass("java.util.WeakHashMap");
 
@@ -110,6 +113,13 @@ final class CallbackCalls {
     return call.clock != null && !(REWINDS && t.epoch == call.epoch && t.isClock(call.clock));
   }
 
+  /** Returns true if the callbacks of a call may have handed something to another thread. */
+  static boolean hasSignalled(ThreadState t, Call call) {
+    CallbackOrder order = t.jdk.callbacks;
+    return order != null
+        && (order.handOvers() != call.handOvers || order.signals() != call.signals);
+  }
+
   /** Checks the last use of a call's receiver, or of a part of its stream. */
   private static void check(ThreadState t, Call call, Object used, @Nullable Object thrown) {
     VectorClock start = call.clock;
@@ -118,7 +128,7 @@ final class CallbackCalls {
       return;
     }
     boolean handedOver = order.handOvers() != call.handOvers;
-    boolean signalled = handedOver || order.signals() != call.signals;
+    boolean signalled = hasSignalled(t, call);
     boolean noticedChange = CONCURRENT_CHANGE.isInstance(thrown);
     if (signalled && !noticedChange && (thrown != null || mayEndAtCallback(call, used))) {
       return;
@@ -150,8 +160,18 @@ final class CallbackCalls {
     Object collection = isStream(call) ? StreamSources.source(used) : used;
     return call.method == PARTIAL_STREAM
         || (call.method == STREAM && ARRAY_DEQUE.isInstance(collection))
+        || (isExtremeSearch(call) && !ARRAY_LIST.isInstance(collection))
         || LINKED_LIST.isInstance(collection)
         || WEAK_MAP.isInstance(collection);
+  }
+
+  /**
+   * Returns true for {@code Collections.max} and {@code min}. After the last comparison they only
+   * call {@code hasNext}, for which most iterators do not need their collection.
+   */
+  private static boolean isExtremeSearch(Call call) {
+    Site site = isStream(call) ? null : Sites.site(call.site);
+    return site != null && ("max".equals(site.field()) || "min".equals(site.field()));
   }
 
   private static void read(ThreadState t, Call call, Object receiver, boolean signalled) {
@@ -201,7 +221,7 @@ final class CallbackCalls {
     }
   }
 
-  private static void suspectElements(ThreadState t, Object o, StateEffect effect, int site) {
+  static void suspectElements(ThreadState t, Object o, StateEffect effect, int site) {
     if (StateChecks.EPOCHS && effect.kind() != null) {
       t.jdk.doubtOfReads = DOUBT;
       try {

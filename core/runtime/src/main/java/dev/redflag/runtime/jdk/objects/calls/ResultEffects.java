@@ -17,8 +17,6 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
-import java.util.Map;
-import java.util.Set;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
@@ -122,14 +120,7 @@ public final class ResultEffects {
       case ABSENT -> writeIf(flagged || result == 0, t, o, effect, site);
       case GROWN -> writeIf(flagged, t, o, effect, site);
       case FILLED -> writeIf(CollectionSizes.mayHaveEntries(t, argument), t, o, effect, site);
-      case REMOVED -> {
-        if (result != 0) {
-          Views.writeStructure(t, o, effect, site);
-        } else if (!(o instanceof Set) || !StateTable.method(number).name().equals("removeIf")) {
-          // A set has only its structure, which CallbackCalls has read at the call's last use.
-          Views.readElements(t, o, effect, 0, o instanceof Map ? 0 : OPEN, site);
-        }
-      }
+      case REMOVED -> RemovingCalls.afterReturn(t, o, effect, result != 0, site);
       case FOUND -> Views.readElements(t, o, effect, 0, result < 0 ? OPEN : result + 1, site);
       case FOUND_LAST -> Views.readElements(t, o, effect, Math.max(result, 0), OPEN, site);
       case MEMBER -> checkSearch(t, o, effect, argument, result != 0, site);

@@ -140,7 +140,12 @@ public final class ThrowingCalls {
     }
     try {
       CallbackCalls.checkEnd(t, call, thrown);
-      if (thrown != null && !CallbackCalls.isStream(call) && call.receiver != null) {
+      if (thrown == null) {
+        t.jdk.returnedCall = call;
+        if (call.clock != null) {
+          RemovingCalls.afterTraversal(t, call);
+        }
+      } else if (!CallbackCalls.isStream(call) && !call.usesIterator && call.receiver != null) {
         checkChanges(t, call.receiver, call);
       }
     } catch (Throwable error) {

@@ -36,6 +36,7 @@ public final class TraversalEnds {
     if (call == null || (call.receiver != traversed && !CallbackCalls.isStream(call))) {
       return;
     }
+    call.usesIterator = true;
     try {
       if (!ClassEffects.traitsOf(iterator).hasLeftSource(iterator)) {
         return;
@@ -94,6 +95,7 @@ public final class TraversalEnds {
 
   private static void end(ThreadState t, Call call) {
     CallbackCalls.checkEnd(t, call, null);
+    RemovingCalls.afterTraversal(t, call);
     call.clock = null;
   }
 
