@@ -1,6 +1,7 @@
 package dev.redflag.cli.command;
 
 import dev.redflag.analysis.run.Run;
+import dev.redflag.cli.launch.RecentReports;
 import dev.redflag.cli.session.FindingExplanation;
 import dev.redflag.cli.session.SessionInput;
 import dev.redflag.cli.status.CommandException;
@@ -9,7 +10,10 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -30,9 +34,6 @@ final class ExplainCommand extends Subcommand {
           "target/redflag/redflag.json",
           "build/reports/redflag/redflag.json");
 
-  private static final String ADD_A_FILE =
-      "to explain a finding of redflag run, add the file that its option --json has written";
-
   @Parameters(
       index = "0",
       paramLabel = "ID",
@@ -44,7 +45,7 @@ final class ExplainCommand extends Subcommand {
       arity = "0..*",
       paramLabel = "FILE",
       description =
-          "Session files or JSON reports that contain the finding. The default is the report of the last build or deep run in this directory.")
+          "Session files or JSON reports that contain the finding. By default, the results of recent commands and of the last build in this directory.")
   private List<Path> files = new ArrayList<>();
 
   @Override
@@ -61,22 +62,39 @@ final class ExplainCommand extends Subcommand {
       return ofClass;
     }
     if (!files.isEmpty()) {
-      return explain(files);
+      return FindingExplanation.of(read(files), id);
     }
-    List<Path> reports = REPORTS.stream().map(Path::of).filter(Files::isRegularFile).toList();
-    if (reports.isEmpty()) {
-      throw CommandException.usage("'" + id + "' is not a pattern; " + ADD_A_FILE);
+    for (Path report : latestReports()) {
+      Run run;
+      try {
+        run = read(List.of(report));
+      } catch (CommandException e) {
+        continue; // Another command has just deleted it, or it is damaged.
+      }
+      if (FindingExplanation.knows(run, id)) {
+        return FindingExplanation.of(run, id);
+      }
     }
-    try {
-      return explain(reports);
-    } catch (CommandException e) {
-      throw new CommandException(
-          e.status(), "in " + reports + ", " + e.getMessage() + "; " + ADD_A_FILE);
-    }
+    throw CommandException.usage(
+        "'"
+            + id
+            + "' is not a pattern, and no recent report has such an id; add a session file or a"
+            + " JSON report that contains it");
   }
 
-  private String explain(List<Path> sources) throws CommandException {
-    Run run = new SessionInput(spec.commandLine().getErr()).read(sources);
-    return FindingExplanation.of(run, id);
+  /** Returns the reports of recent commands and of the builds in this directory, newest first. */
+  private static List<Path> latestReports() {
+    Map<Path, Long> times = new LinkedHashMap<>();
+    Stream.concat(RecentReports.ofUser().newestFirst().stream(), REPORTS.stream().map(Path::of))
+        .filter(Files::isRegularFile)
+        .forEach(report -> times.put(report, report.toFile().lastModified()));
+    return times.entrySet().stream()
+        .sorted(Map.Entry.<Path, Long>comparingByValue().reversed())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private Run read(List<Path> sources) throws CommandException {
+    return new SessionInput(spec.commandLine().getErr()).read(sources);
   }
 }

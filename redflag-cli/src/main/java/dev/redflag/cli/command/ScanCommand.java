@@ -13,6 +13,7 @@ import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.SuppressionUse;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.launch.OutputFiles;
+import dev.redflag.cli.launch.RecentReports;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.Version;
@@ -170,6 +171,7 @@ final class ScanCommand extends Subcommand {
       out.print(ScanText.of(run.scan(), verbose || failOnCandidates));
       out.print(new RunText(run, FailurePolicy.ALL).notices());
       out.flush();
+      RecentReports.ofUser().save(run);
       return run;
     } catch (IOException e) {
       throw new CommandException(ExitStatus.NOT_ATTACHED, e.getMessage());

@@ -145,6 +145,7 @@ public final class DeepLaunch {
     scanned.forEach(path -> scan.add(path.toString()));
     Digest answer = deep.answer(run, policy, ShellWords.join(scan));
     boolean isWritten = ReportFiles.write(run, answer, chosen, ProcessHandle.current().pid());
+    RecentReports.ofUser().save(run);
     Verdict verdict = ordinary.attached() == 0 ? Verdict.NOTHING_CHECKED : Verdict.of(run, policy);
     int status = commandStatus == 0 ? ExitStatus.of(verdict, chosen.exitCode()) : commandStatus;
     String reason = commandStatus == 0 ? verdict.reason(run, policy) : "the command failed";

@@ -273,6 +273,7 @@ public final class Launch {
           run.withNotice(Notice.Kind.PARTIAL, "the build failed, so some tests may not have run.");
     }
     boolean written = ReportFiles.write(run, options, pid);
+    RecentReports.ofUser().save(run);
     if (outcome.attached() == 0) {
       boolean buildFailed = trial.buildTool() && trial.status() != 0;
       throw new CommandException(

@@ -10,6 +10,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.cli.launch.RecentReports;
 import dev.redflag.cli.session.Progress;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
@@ -121,6 +122,7 @@ public final class TraceReplay {
       err.print(statistics());
     }
     err.flush();
+    RecentReports.ofUser().save(run);
     write(run);
     if (damage != null) {
       throw damage;

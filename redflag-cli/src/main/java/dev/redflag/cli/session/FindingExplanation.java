@@ -43,6 +43,11 @@ public final class FindingExplanation {
     return FindingText.unfolded(f) + "\n" + text(f.raceClass(), f);
   }
 
+  /** Returns true if the id of one of a run's results begins or ends so. */
+  public static boolean knows(Run run, String id) {
+    return run.results().stream().anyMatch(result -> names(id, result.id()));
+  }
+
   private static boolean names(String part, String id) {
     return id.startsWith(part) || id.endsWith(part);
   }
