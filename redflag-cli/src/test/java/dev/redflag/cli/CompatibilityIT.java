@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
@@ -314,6 +315,26 @@ class CompatibilityIT {
     assertThat(candidatesOf(merged).get(1).fix()).isEqualTo(Advice.of(merged.findings().get(0)));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0.1.0, Stored, '', ba986b1d63f98797 dcc37e937d8afc6e",
+    // Whether this run also shows the check-then-act error depends on its schedule.
+    "0.2.0, Kept, --predict --deadlocks --atomicity, b9110d1042a6ee6c bba51eedf34af4f5"
+  })
+  void theBaselineCoversWhatAnOrdinaryRunFindsToday(
+      String version, String program, String options, String ids) throws IOException {
+    use(version);
+    List<String> command = new ArrayList<>(words("run --baseline known.txt --json out.json"));
+    command.addAll(words(options));
+    command.addAll(List.of("--", Jdk.running().java().toString(), "-cp", classes.toString()));
+    command.add(program);
+    expect(0, compile("").redflag(command.toArray(new String[0])));
+    assertThat(written().findings())
+        .allMatch(Finding::known)
+        .extracting(Finding::id)
+        .containsAll(words(ids));
+  }
+
   @Test
   void aNewScanGivesTheSameIdsAndPassesUnderTheBaseline() throws IOException {
     use("0.7.0");
@@ -417,23 +438,40 @@ class CompatibilityIT {
   @Test
   void theBaselineCoversWhatRehearsalsFindToday() throws IOException {
     use("0.8.0");
-    String libraries = FrameworkJars.of("junit6") + File.pathSeparator + FrameworkJars.of("h2");
-    String classPath = libraries;
-    for (String name : List.of("Stock", "StockTest")) {
+    passesUnderTheBaseline("run --rows", "Stock");
+    assertThat(written().rowRaces()).extracting(RowRace::id).containsExactly(STOCK);
+  }
+
+  @Tag("full")
+  @Test
+  void theBaselineCoversWhatDeepSuspectsToday() throws IOException {
+    use("0.10.0-depot");
+    assertThat(report("depot.json").results()).isNotEmpty().allMatch(Result::suppressed);
+    passesUnderTheBaseline("deep", "Depot");
+    assertThat(written().results())
+        .allMatch(Result::suppressed)
+        .extracting(Result::id)
+        .contains("037f4f57aaf17d4d", "c097525af1326271", "091c9e5008f0800c");
+  }
+
+  /** Compiles a class and its test into separate directories, and runs the test. */
+  private void passesUnderTheBaseline(String subcommand, String sample) throws IOException {
+    String test = sample + "Test";
+    String classPath = FrameworkJars.of("junit6") + File.pathSeparator + FrameworkJars.of("h2");
+    for (String name : List.of(sample, test)) {
       Path source = Files.copy(Path.of(file(name + ".java.txt")), classes.resolve(name + ".java"));
       Path output = Files.createDirectory(classes.resolve(name));
       Javac.compile(Jdk.running(), List.of(source), output, "-g", "-cp", classPath);
       classPath += File.pathSeparator + output;
     }
     List<String> command =
-        new ArrayList<>(words("run --rows --baseline known.txt --json out.json"));
-    command.addAll(List.of("--test-code", classes.resolve("StockTest").toString(), "--"));
+        new ArrayList<>(words(subcommand + " --baseline known.txt --json out.json"));
+    command.addAll(List.of("--test-code", classes.resolve(test).toString(), "--"));
     command.addAll(List.of(Jdk.running().java().toString(), "-cp", classPath));
-    command.addAll(words("org.junit.platform.console.ConsoleLauncher execute -c StockTest"));
+    command.addAll(words("org.junit.platform.console.ConsoleLauncher execute -c " + test));
     expect(
         0,
         new Exploring(Jdk.running(), directory, classes).redflag(command.toArray(new String[0])));
-    assertThat(written().rowRaces()).extracting(RowRace::id).containsExactly(STOCK);
   }
 
   @Tag("full")
