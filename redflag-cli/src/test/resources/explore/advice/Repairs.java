@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.*;
 
+import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.text.*;
 import java.time.LocalDate;
@@ -2045,6 +2046,25 @@ public class Repairs {
 
       ThreadLocal<Table> own = ThreadLocal.withInitial(Table::new);
       twice(() -> own.get().add(key()));
+    }
+  }
+
+  // Fix: the stream or reader uses the array itself
+  public static class OfWrappedArray {
+    private final byte[] buffer = {1};
+
+    private void refillWhileReading(ByteArrayInputStream message) {
+      both(() -> buffer[0] = 2, () -> assertEquals(1, message.read()));
+    }
+
+    @Test
+    void before() {
+      refillWhileReading(new ByteArrayInputStream(buffer));
+    }
+
+    @Test
+    void after() {
+      refillWhileReading(new ByteArrayInputStream(buffer.clone()));
     }
   }
 

@@ -1,6 +1,8 @@
 package library;
 
-/** Three classes with the same race, whose code says different things about sharing them. */
+/**
+ * Three classes with the same race, whose code says different things about sharing, and a table.
+ */
 public final class Library {
   public @interface NotThreadSafe {}
 
@@ -22,6 +24,19 @@ public final class Library {
     @Override
     public void run() {
       calls++;
+    }
+  }
+
+  /** Its fields form one structure. */
+  public static final class Table {
+    private String[] keys = new String[1];
+    private int size;
+
+    public void add(String key) {
+      if (keys.length == size) {
+        keys = java.util.Arrays.copyOf(keys, 2 * size);
+      }
+      keys[size++] = key;
     }
   }
 

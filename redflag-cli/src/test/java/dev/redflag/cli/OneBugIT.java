@@ -91,6 +91,37 @@ class OneBugIT {
   }
 
   @Test
+  void aSetUpMethodDoesNotCoupleWhatItComputesAndACacheStaysOneRace() {
+    String text = runProgram("programs.ConfiguredServer", "").stderr();
+    assertThat(matches(text, "(?m)^  \\d+\\. programs\\.ConfiguredServer\\.?(\\S*)"))
+        .as(text)
+        .containsExactlyInAnyOrder("requests", "errors", "timeout", "retries", "name", "");
+    assertThat(matches(text, "Part of: (.*)")).hasSize(1);
+  }
+
+  @Test
+  void theConsoleCallsNoInsertionAReadAndAdvisesACopyForAStream() {
+    String text = runProgram("programs.SharedInputs", "").stderr();
+    assertThat(matches(text, "(?m)^(\\w+( write)?) of java.util.* by thread \"Thread-0\""))
+        .as(text)
+        .containsExactly("Possible write", "Possible write", "Read");
+    assertThat(text).contains("give it a copy");
+    assertThat(runProgram("programs.SharedInputs", "", "copies").stderr()).doesNotContain("byte[]");
+  }
+
+  @Test
+  void explainFindsEachPrintedIdAfterAPlainRun() {
+    String text = runProgram("programs.SharedInputs", "").stderr();
+    List<String> ids = matches(text, "[Ff]inding ([0-9a-f]{6,16})\\b");
+    assertThat(ids).as(text).hasSize(8);
+    for (String id : ids) {
+      Outcome explained = redflag(List.of("explain", id));
+      assertThat(explained.stdout()).as(explained.stderr()).contains(id, "programs.SharedInputs");
+    }
+    assertThat(redflag(List.of("explain", "0123456789abcdef")).status()).isEqualTo(64);
+  }
+
+  @Test
   void thePrintedFixRepairsTheProgram() {
     Outcome locked = run("", "locked");
     assertThat(locked.status()).as(locked.stderr()).isZero();

@@ -27,23 +27,33 @@ class LibraryAdviceIT {
     return jar;
   }
 
-  @Test
-  void theCallerIsToldToLockOnlyIfTheClassIsNotMeantToBeShared() {
+  private String reportOf(String program) {
     Path classes = directory.resolve("classes");
     String jar = buildLibrary(directory);
     Javac.compile(
         Jdk.running(),
-        List.of(Exploring.SOURCES.resolve("library/Caller.java")),
+        List.of(Exploring.SOURCES.resolve("library/" + program + ".java")),
         classes,
         "-cp",
         jar);
 
     String java = Jdk.running().java().toString();
-    String report =
-        new Exploring(Jdk.running(), directory, classes)
-            .redflag("run", "--", java, "-cp", classes + File.pathSeparator + jar, "Caller")
-            .stderr()
-            .replaceAll("\\s+", " ");
+    return new Exploring(Jdk.running(), directory, classes)
+        .redflag("run", "--", java, "-cp", classes + File.pathSeparator + jar, program)
+        .stderr()
+        .replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void aSharedStructureIsAMisuseAndASingleCounterKeepsItsPattern() {
+    assertThat(reportOf("TableUser"))
+        .contains("TableUser.TABLE collection-misuse, finding")
+        .containsPattern("TableUser.COUNTER (lost-update|statistics-counter), finding");
+  }
+
+  @Test
+  void theCallerIsToldToLockOnlyIfTheClassIsNotMeantToBeShared() {
+    String report = reportOf("Caller");
 
     assertThat(findingOn("Declared", report))
         .contains("is declared as not thread-safe", "guard every use with one lock")

@@ -50,6 +50,9 @@ final class Causes {
   private static final String KEEP_LOCAL =
       "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call";
 
+  private static final String PASS_A_COPY =
+      "the stream or reader uses the array itself and not a copy; give it a copy, or leave the array unchanged until it has been read";
+
   private final ProgramClasses classes;
   private final Owners owners;
 
@@ -76,13 +79,17 @@ final class Causes {
     } else if (finding.context().origin() != Origin.PROJECT) {
       return finding.withContext(finding.context().withOwner(ownerOf(race, finding)));
     }
+    if (Stream.of(race.current(), race.earlier()).anyMatch(RacingOperands::isByWrapper)) {
+      return withFix(finding, PASS_A_COPY);
+    }
     String wait = missingWait(race);
     if (wait != null && finding.context().inTestCode()) {
       return withCause(finding, "a test does not wait for its thread", wait);
     }
     Finding explained =
         finding.context().object() == null ? ofField(race, finding) : ofObject(race, finding);
-    explained = withOwner(race, explained);
+    explained =
+        isLibraryStructure(race, explained) ? asMisuse(explained) : withOwner(race, explained);
     return wait == null
         ? explained
         : withFix(explained, wait + ". If the threads may overlap, " + Advice.of(explained));
@@ -94,6 +101,20 @@ final class Causes {
     boolean isNamed =
         race.sharedPath() != null || (context.jar() != null && context.origin() == Origin.PROJECT);
     return isNamed ? null : owners.find(race, finding);
+  }
+
+  /** Returns true if the project shares a library's object, whose fields change together. */
+  private boolean isLibraryStructure(RaceRecord race, Finding finding) {
+    RaceClass pattern = finding.raceClass();
+    return finding.context().jar() != null
+        && !pattern.benign()
+        && pattern != RaceClass.LAZY_INITIALIZATION
+        && pattern != RaceClass.DOUBLE_CHECKED_LOCKING
+        && owners.find(race, finding) != null;
+  }
+
+  private static Finding asMisuse(Finding finding) {
+    return finding.withClass(RaceClass.COLLECTION_MISUSE, null);
   }
 
   /** Replaces the fix for one variable by that for its object, unless the cause is another one. */
@@ -109,8 +130,7 @@ final class Causes {
     }
     Finding part = finding.withContext(finding.context().withOwner(owner));
     boolean misleads = blamesVisibility(part) || part.raceClass() == RaceClass.TORN_VALUE;
-    return withFix(
-        misleads ? part.withClass(RaceClass.COLLECTION_MISUSE, null) : part, Advice.ofOwner(owner));
+    return withFix(misleads ? asMisuse(part) : part, Advice.ofOwner(owner));
   }
 
   private Finding ofObject(RaceRecord race, Finding finding) {

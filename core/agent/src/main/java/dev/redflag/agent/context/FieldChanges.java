@@ -26,7 +26,7 @@ record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Cal
 
   /** How a write computes its value. */
   enum Kind {
-    /** It is a constant or a new object. */
+    /** It is a constant, a new object, or a value that a set-up method computes. */
     RESET,
     /** It is a number that is computed from the old one. */
     COUNT,
@@ -36,7 +36,11 @@ record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Cal
   }
 
   /** A write of a field, or of an element of its array. */
-  record Change(FieldInsnNode field, Kind kind) {}
+  record Change(FieldInsnNode field, Kind kind) {
+    Change asReset() {
+      return new Change(field, Kind.RESET);
+    }
+  }
 
   /** A call, and whether each of its arguments is a constant or a new object. */
   record Call(MethodInsnNode instruction, boolean hasFreshArguments) {}
@@ -63,7 +67,39 @@ record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Cal
       }
       found.add(code, insn);
     }
-    return found;
+    return found.isSetUp(code) ? found.asResets() : found;
+  }
+
+  /**
+   * Returns true if a method computes fields without having read any that it writes. One that only
+   * stores its arguments does not count, because its caller may have computed one from the other.
+   */
+  private boolean isSetUp(Code code) {
+    Set<String> read = new HashSet<>();
+    Set<String> written = new HashSet<>();
+    boolean computes = false;
+    for (AbstractInsnNode insn : code.method().instructions) {
+      if (insn instanceof FieldInsnNode field && insn.getOpcode() == Opcodes.PUTFIELD) {
+        written.add(field.name);
+        computes |=
+            producersOf(new Operand(code, insn, 0)).stream()
+                .anyMatch(producer -> !(producer instanceof VarInsnNode) && !isFresh(producer));
+      } else if (insn instanceof FieldInsnNode field && !written.contains(field.name)) {
+        read.add(field.name);
+      }
+    }
+    return computes && changes.stream().noneMatch(change -> read.contains(change.field().name));
+  }
+
+  private FieldChanges asResets() {
+    return new FieldChanges(
+        changes.stream()
+            .map(
+                change ->
+                    change.field().getOpcode() == Opcodes.PUTFIELD ? change.asReset() : change)
+            .toList(),
+        dependences,
+        calls.stream().map(call -> new Call(call.instruction(), true)).toList());
   }
 
   private void add(Code code, AbstractInsnNode insn) {

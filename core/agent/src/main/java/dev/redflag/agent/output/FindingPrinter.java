@@ -124,7 +124,7 @@ public final class FindingPrinter implements RaceSink {
         || (fails && !options.policy().fails(before))) {
       printed.put(group, finding);
       tests.notePrinted(finding);
-      return options.everyFinding() ? FindingText.unfolded(finding) : FindingText.of(finding);
+      return FindingText.live(finding, !options.everyFinding());
     }
     if (finding.kind().isRace()
         && !hasBothStacks(before)

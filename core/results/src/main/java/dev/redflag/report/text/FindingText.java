@@ -31,10 +31,15 @@ public final class FindingText {
   private static final int SUBMISSION_FRAMES = 3;
   private static final int TESTS = 3;
   private static final int OTHER_PAIRS = 3;
+  private static final String CHANGING_CALL =
+      ".*\\.(add|compute|merge|offer|poll|pop|push|put|remove|replace|retain)\\w*";
 
   private final StringBuilder out = new StringBuilder(1024);
   private final Finding finding;
   private final boolean fold;
+
+  /** True if the call of the current access may not have returned yet. */
+  private boolean isLive;
 
   private static final int DESCRIBED_TESTS = 5;
 
@@ -80,6 +85,16 @@ public final class FindingText {
     return RULE + new FindingText(finding, true).body(List.of()) + RULE;
   }
 
+  /**
+   * Returns a finding that has just occurred. A call such as {@code Set.add} is checked as a read
+   * before it runs, and only its result shows whether it writes.
+   */
+  public static String live(Finding finding, boolean fold) {
+    FindingText text = new FindingText(finding, fold);
+    text.isLive = true;
+    return RULE + text.body(List.of()) + RULE;
+  }
+
   /** Returns a finding with all of its frames. */
   public static String unfolded(Finding finding) {
     return RULE + new FindingText(finding, false).body(List.of()) + RULE;
@@ -99,6 +114,7 @@ public final class FindingText {
   /** Returns both accesses of a finding that was first printed without its earlier stack trace. */
   public static String completion(Finding finding) {
     FindingText text = new FindingText(finding, true);
+    text.isLive = true;
     text.line("Finding " + finding.id() + " occurred again, now with both stack traces");
     text.line("Variable: " + variable(finding));
     text.accesses();
@@ -248,10 +264,23 @@ public final class FindingText {
 
   private void accesses() {
     line("");
-    access(finding.current().write() ? "Write" : "Read", finding.current(), false);
+    access(currentKind(), finding.current(), false);
     line("");
     String before = finding.caught() ? "At the same time, " : "Previous ";
     access(before + finding.earlier().kind(), finding.earlier(), finding.unseen());
+  }
+
+  private String currentKind() {
+    if (finding.current().write()) {
+      return "Write";
+    }
+    String operation = finding.current().operation();
+    boolean mayWrite =
+        isLive
+            && finding.kind() == Finding.Kind.OBJECT
+            && operation != null
+            && operation.matches(CHANGING_CALL);
+    return mayWrite ? "Possible write" : "Read";
   }
 
   private void access(String kind, FindingAccess access, boolean unseen) {
