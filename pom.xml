@@ -113,6 +113,7 @@
     <!-- One end-to-end test per feature. The profile "integration" runs the others, and builds Javadoc. -->
     <it.classes>EssentialsIT</it.classes>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <jar.force>true</jar.force>
     <!-- Most unit tests are too short to profit from the optimizing compiler or from collector threads. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <!-- The runtime's tests of threads must come last, because what they leave slows down each collection. -->
@@ -406,6 +407,49 @@
         <full.excluded>no-such-tag</full.excluded>
       </properties>
     </profile>
+    <!-- Includes the slow tests that are also tagged "gate". -->
+    <profile>
+      <id>gate</id>
+      <properties>
+        <full.excluded>(full &amp; !gate)</full.excluded>
+        <databases.excluded>(databases &amp; !gate)</databases.excluded>
+      </properties>
+    </profile>
+    <!-- Runs tests against the classes and jars of an earlier build of the same sources. -->
+    <profile>
+      <id>packaged</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <maven.plugin.skip>true</maven.plugin.skip>
+        <flatten.skip>true</flatten.skip>
+        <jar.force>false</jar.force>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration><skip>true</skip></configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration><skip>true</skip></configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-shade-plugin</artifactId>
+              <configuration><skip>true</skip></configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- What a module needs for Maven Central: a POM without a parent, sources and Javadoc. -->
     <profile>
       <id>published</id>
@@ -485,7 +529,7 @@
             <artifactId>maven-jar-plugin</artifactId>
             <configuration>
               <!-- Otherwise a second build would shade the shaded jar, and keep its old classes. -->
-              <forceCreation>true</forceCreation>
+              <forceCreation>${jar.force}</forceCreation>
             </configuration>
           </plugin>
           <plugin>

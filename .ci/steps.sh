@@ -50,16 +50,25 @@ install_mariadb() {
   fi
 }
 
-# Options that skip what an earlier step of this run has built.
-built=()
+# The steps run in subshells, so files in this directory say what this run has built.
+state=$(mktemp -d)
+trap 'rm -rf "$state"' EXIT
 
 maven() {
-  mvn -B -ntp "${built[@]}" "$@" "${extra[@]}"
+  mvn -B -ntp "$@" "${extra[@]}"
 }
 
-# Runs the tests that the arguments select, one module at a time.
+# Runs the tests that the arguments select, one module at a time unless they include -T. The first
+# call packages the project, unless a step has done so.
 selected_tests() {
-  maven -T1 verify -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
+  local threads=(-T1)
+  [[ $1 != -T* ]] || threads=()
+  if [ ! -e "$state/packaged" ]; then
+    maven -DskipTests package
+    touch "$state/packaged"
+  fi
+  maven "${threads[@]}" -P packaged verify \
+    -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "$@"
 }
 
 # Runs only these integration tests, of these modules.
@@ -69,14 +78,18 @@ integration_tests() {
   selected_tests -pl "$modules" -am -Dtest=none -Dit.test="$tests" "$@"
 }
 
-# Runs the unit tests of rehearsals on all databases, and these integration tests. Further arguments go to Maven.
-rows_tests() {
-  local tests=$1 postgres
+# Runs the tests of testing/it that have this tag, which is also the name of a profile.
+profile_tests() {
+  local tag=$1
   shift
-  postgres=$(postgres_programs)
-  install_mariadb
-  selected_tests -pl redflag-dist -am -P full,databases -Djdk.scope=running \
-    -Dtest='*RehearsalTest' -Dit.test="$tests" -Dredflag.postgres="$postgres" "$@"
+  integration_tests testing/it 'dev/redflag/it/**/*IT' -P "$tag" "$@"
+}
+
+# Prints a pattern for the unit tests of each package that uses a tag. Without it, Maven would start
+# a JVM in every module to look for them.
+unit_tests_near() {
+  git grep --untracked -lF "@Tag(\"$1\")" -- '*/src/test/java/*.java' ':!*IT.java' |
+    sed -E 's#.*/src/test/java/(.*)/[^/]*#\1/*Test#' | sort -u | paste -s -d , -
 }
 
 duration() {
@@ -110,11 +123,6 @@ run_steps() {
     set -e
     if [ "$status" -eq 0 ]; then
       result=passed
-      case $name in
-        lint) built+=(-Dmaven.main.skip) ;;
-        verify) built=(-Dmaven.main.skip) ;;
-        integration) built=(-Dmaven.main.skip -Dmaven.javadoc.skip -Dmaven.source.skip) ;;
-      esac
     else
       result=FAILED failed=1
     fi

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The agent's jar in JVMs of its own, on each JDK that is here. */
 @ParameterizedClass
 @MethodSource("jdks")
+@Tag("newest")
 class AgentIT {
   private static final Path PROGRAMS = Path.of("target/test-classes");
   private static final String RULE = "=".repeat(72);
@@ -87,6 +88,7 @@ class AgentIT {
   /** A thread that is stopped or interrupted within a hook leaves the runtime as it should be. */
   @Test
   @Tag("full")
+  @Tag("gate")
   void goesOnWhereThreadsAreStopped() throws IOException {
     assumeThat(jdk.feature()).as("Thread.stop works").isLessThan(20);
     Path json = folder.resolve("stopped.json");
@@ -119,6 +121,7 @@ class AgentIT {
   @ValueSource(
       strings = {"-XX:-TieredCompilation", "-XX:CompileCommand=quiet", "-Djava.io.tmpdir=absent"})
   @Tag("full")
+  @Tag("gate")
   void theCompilersMayGoWithoutDirectives(String flag) {
     Outcome outcome = watched("verbose").option(flag).run("programs.Directives");
     assertThat(outcome.stdout()).contains("Directive").doesNotContain("redflag");
@@ -137,6 +140,7 @@ class AgentIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void goesOnWhereMemoryIsOut() throws IOException {
     Path json = folder.resolve("corners.json");
     Outcome plain = small(plain()).run("programs.Corners", "memory");
@@ -151,6 +155,7 @@ class AgentIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void noRaceIsReportedOnceAnOrderIsLost() {
     Outcome outcome =
         watched().option("-XX:+UseG1GC").option("-Xmx32m").run("programs.DiesOfMemory");
@@ -198,6 +203,7 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(strings = {"return", "exit", "exitInThread", "throw"})
   @Tag("full")
+  @Tag("gate")
   void theFileIsWholeHoweverTheProgramEnds(String end) throws IOException {
     Path json = folder.resolve("new/%p.json");
     Outcome outcome = watched("json=" + json).run("programs.Racy", end);
@@ -322,6 +328,7 @@ class AgentIT {
    */
   @Test
   @Tag("full")
+  @Tag("gate")
   void earlierStacksAreKeptWhereTheyAreAskedFor() {
     Path json = folder.resolve("passes.json");
     assertThat(earlierFrames("json=" + json))
@@ -433,6 +440,7 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("full")
+  @Tag("gate")
   void worksBesideAnAgentThatAddsMembers(boolean first) {
     String other = "-javaagent:" + System.getProperty("jacoco") + "=output=none";
     ForkedJvm both =
@@ -446,6 +454,7 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(strings = {"Serial", "Parallel", "G1", "Z", "Shenandoah"})
   @Tag("full")
+  @Tag("gate")
   void everyCollectorLeavesTheVerdictsAsTheyAre(String name) {
     String collector = "-XX:+Use" + name + "GC";
     assumeThat(plain().option(collector).run("programs.Quiet").status())
@@ -483,6 +492,7 @@ class AgentIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void theFlightRecorderHasAnEventAFinding() throws IOException {
     Path recording = folder.resolve("run.jfr");
     Path loaded = folder.resolve("loaded.txt");
@@ -506,6 +516,7 @@ class AgentIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void findingsAreToldOverJmxWhereThatIsAskedFor() throws IOException {
     assertThat(watched("mbean").run("programs.Managed").stdout())
         .isEqualTo(
@@ -527,6 +538,7 @@ class AgentIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void anOsgiBundleSeesTheHooks() {
     Outcome outcome =
         plain()

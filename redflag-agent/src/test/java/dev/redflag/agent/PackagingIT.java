@@ -37,6 +37,7 @@ import org.springframework.boot.loader.launch.JarLauncher;
 @ParameterizedClass
 @MethodSource("jdks")
 @Tag("full")
+@Tag("gate")
 class PackagingIT {
   private static final String CLASS = "programs/Packed.class";
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The AOT caches of JDK 25. */
 @Tag("full")
+@Tag("gate")
 class AotCacheIT {
   private static final String COMMAND =
       Path.of("target/redflag-cli.jar").toAbsolutePath().toString();

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The option deadlocks reports virtual threads that have really run out of carriers. */
 @Tag("full")
+@Tag("gate")
 class CarriersIT {
   @TempDir Path classes;
 

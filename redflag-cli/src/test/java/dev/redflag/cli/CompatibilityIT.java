@@ -363,6 +363,7 @@ class CompatibilityIT {
     "0.3.0, Seats hang, hang.schedule, Seats.enter(Seats.java:16)," + HANG,
     "0.6.0, Notice, stale.schedule, 'Notice.text -> 0, a stale value'," + STALE
   })
+  @Tag("gate")
   void theScheduleOfAProgramReplaysItsFailure(
       String version, String program, String schedule, String text, String id) throws IOException {
     use(version);
@@ -377,6 +378,7 @@ class CompatibilityIT {
     "0.4.0, --replay stalls.schedule, TicketsTest#sellsOnce[1]," + TICKETS,
     "0.5.0, --max-stall 1s --replay late.schedule, BellTest#ringsSoon," + BELLS
   })
+  @Tag("gate")
   void theScheduleOfATestReplaysItsFailure(String version, String options, String test, String ids)
       throws IOException {
     use(version);
@@ -394,6 +396,7 @@ class CompatibilityIT {
     "0.3.0, Seats hang, --schedules 200," + HANG,
     "0.6.0, Notice, --weak-memory," + STALE
   })
+  @Tag("gate")
   void theBaselineCoversWhatAProgramShowsToday(
       String version, String program, String options, String id) throws IOException {
     use(version);
@@ -411,6 +414,7 @@ class CompatibilityIT {
     "0.4.0, TicketsTest, --schedules 200, true," + TICKETS,
     "0.5.0, BellTest, --schedules 200 --max-stall 1s, false," + BELLS
   })
+  @Tag("gate")
   void theBaselineCoversWhatExploredTestsShowToday(
       String version, String test, String options, boolean races, String ids) throws IOException {
     use(version);
@@ -427,6 +431,7 @@ class CompatibilityIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void theBaselineCoversWhatTwinsFindToday() throws IOException {
     use("0.6.0");
     Exploring user = compile("");
@@ -436,6 +441,7 @@ class CompatibilityIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void theBaselineCoversWhatRehearsalsFindToday() throws IOException {
     use("0.8.0");
     passesUnderTheBaseline("run --rows", "Stock");
@@ -476,6 +482,7 @@ class CompatibilityIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void theOldIdOfAllHangsCoversOneInANewAndInAMergedReport() throws IOException {
     use("0.3.0");
     Exploring user = compile("");

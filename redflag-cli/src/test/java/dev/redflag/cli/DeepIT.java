@@ -100,6 +100,7 @@ class DeepIT {
   }
 
   @Test
+  @Tag("gate")
   void eachStepAddsItsBugToOneAnswer() throws IOException {
     Outcome outcome = redflag("deep --seed 1 --allowed-hosts db.test", "Years", "Sales", "Rentals");
 
@@ -128,6 +129,7 @@ class DeepIT {
   }
 
   @Test
+  @Tag("gate")
   void aRepeatRunsNoOtherTestAndFailsWithoutItsOwn() throws IOException {
     Outcome outcome = redflag("deep", "Years", "Mail");
     assertThat(pasteRepeats(outcome)).extracting(Outcome::status).containsExactly(66);
@@ -141,6 +143,7 @@ class DeepIT {
   }
 
   @Test
+  @Tag("gate")
   void requestsInTurnAreNotExplored() throws IOException {
     // No JVM starts in this time, so the answer names every planned test.
     Outcome outcome = redflag("deep --total 1s --twins=false", "Requests");
@@ -151,6 +154,7 @@ class DeepIT {
   }
 
   @Test
+  @Tag("gate")
   void aClassThatNoWorkerCanSetUpIsExploredInPlace() throws IOException {
     Outcome outcome = redflag("deep --seed 1 --twins=false", "SalesOnAFixedPort");
     assertThat(outcome.stderr())
@@ -209,6 +213,7 @@ class DeepIT {
   }
 
   @Test
+  @Tag("gate")
   void aTestThatLeavesTheMachineOrFailsRunsOnce() throws IOException {
     Outcome outcome = redflag("deep --not-repeated *#isExcluded --explore=false", "Effects");
 
@@ -237,6 +242,7 @@ class DeepIT {
   }
 
   @Test
+  @Tag("gate")
   void aMistypedExclusionRepeatsNothing() throws IOException {
     Outcome outcome = redflag("deep --allowed-hosts 192.0.2.* --not-twinned *Mial", "Mail");
 

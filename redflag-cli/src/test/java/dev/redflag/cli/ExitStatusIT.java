@@ -69,6 +69,7 @@ class ExitStatusIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aJvmWithADamagedAgentIsNoticedBesideACheckedOne() throws IOException {
     Path agent = Files.copy(ForkedJvm.agentJar(), directory.resolve("redflag.jar"));
     try (FileSystem jar = FileSystems.newFileSystem(agent)) {

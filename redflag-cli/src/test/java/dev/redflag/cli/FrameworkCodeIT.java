@@ -115,6 +115,7 @@ class FrameworkCodeIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aRaceOnAPropertyKeepsItsOwnFinding() throws IOException {
     assertThat(runJobs("property"))
         .extracting(Finding::variable)
@@ -129,6 +130,7 @@ class FrameworkCodeIT {
         "Object shop.Job",
         "Field shop.Job.$$_hibernate_tracker\nMethod org.hibernate.bytecode.enhance.Tracker.*"
       })
+  @Tag("gate")
   void theEntityOrItsGeneratedMembersCanBeSuppressed(String lines) throws IOException {
     Path file = Files.writeString(directory.resolve("accepted.txt"), lines + "\n");
     assertThat(run("org.jar", "suppressions=" + file, "shop.Jobs", "properties"))
@@ -146,6 +148,7 @@ class FrameworkCodeIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aFieldOfAGeneratedSubclassStandsForTheUsersObject() throws IOException {
     assertThat(runJobs("subclass"))
         .extracting(Finding::variable)
@@ -155,6 +158,7 @@ class FrameworkCodeIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aClassThatOnlyLooksGeneratedKeepsItsName() throws IOException {
     assertThat(runJobs("own")).extracting(Finding::variable).containsOnly("shop.Own_Subclass.uses");
   }

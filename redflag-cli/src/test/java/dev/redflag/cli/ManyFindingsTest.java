@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A session of 100,000 races, merged and reported in a small heap. */
 @Tag("full")
+@Tag("gate")
 class ManyFindingsTest {
   private static final int MANY = 100_000;
   private static final int FRAMES = 4;

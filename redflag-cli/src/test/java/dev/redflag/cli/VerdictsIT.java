@@ -128,6 +128,7 @@ class VerdictsIT {
   @Tag("full")
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("gate")
   void theCachesOfClojureAreNeitherFindingsNorCandidates() throws IOException {
     String path = String.join(File.pathSeparator, FrameworkJars.of("clojure"), ".", "" + SOURCES);
     Outcome compiled =

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One end-to-end test per feature, on the archive. These are the only ones of a plain {@code mvn
  * verify}.
  */
+@Tag("essential")
 class EssentialsIT {
   private static final String LOST_UPDATE =
       Distribution.HOME.resolve("examples/LostUpdate.java").toString();

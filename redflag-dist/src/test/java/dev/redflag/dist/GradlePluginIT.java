@@ -83,6 +83,7 @@ class GradlePluginIT {
   }
 
   @Test
+  @Tag("gate")
   void twinsFindARaceThatTheOrdinaryRunPasses() throws Exception {
     Sample sample = withPlugin("junit5");
     Distribution.delete(sample.file("src"));

@@ -22,6 +22,7 @@ class ManualIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void theStepsOfGettingStartedHaveTheDescribedResults() throws Exception {
     assertThat(Manual.block("docs/ci.md", "xml", "redflag-maven-plugin"))
         .isEqualTo(Manual.block("README.md", "xml", "redflag-maven-plugin"));
@@ -52,6 +53,7 @@ class ManualIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void twinsFindTheFirstRaceWithAnOrdinaryTest() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     Distribution.delete(sample.file("src"));

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each JDK has every class, method and point that the built-in rules require of its version. */
+@Tag("newest")
 class RuleVersionsTest {
   @Test
   void eachJdkHasWhatTheRulesRequire() throws IOException {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** What goes when the program's objects, monitors and threads go. */
 @Tag("full")
+@Tag("gate")
 class GrowthTest {
   private static final int ATTEMPTS = 200;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * property {@code redflag.libraries} names; the JVM must verify what it verifies unwoven.
  */
 @Tag("full")
+@Tag("gate")
 class LibrariesTest {
   @BeforeAll
   static void install() {

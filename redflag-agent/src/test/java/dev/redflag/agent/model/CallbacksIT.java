@@ -74,12 +74,14 @@ class CallbacksIT {
   @ParameterizedTest
   @Tag("full")
   @ValueSource(strings = {"lock", "submit"})
+  @Tag("gate")
   void neitherAnotherLockNorAHandOverWithoutAWaitHelps(String order) {
     assertEachCallRaces(order, "computeIfAbsent", "compute", "forEach", "sort", "stream");
   }
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void anAtomicCounterDoesNotExcuseAConcurrentModification() {
     assertEachCallRaces("counter", "computeIfAbsent", "forEach", "sort", "stream");
   }
@@ -93,6 +95,7 @@ class CallbacksIT {
   @ParameterizedTest
   @Tag("full")
   @ValueSource(strings = {"join", "latch", "flag", "mailbox", "condition"})
+  @Tag("gate")
   void anyKindOfWaitWillDo(String order) {
     assertThat(racesOf(order)).isEmpty();
   }
@@ -104,6 +107,7 @@ class CallbacksIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aChangedElementOfATraversalIsOnlySuspected() {
     assertThat(racesOf("monitor", "element", "otherKey", "sortedStream"))
         .containsExactly("suspected element");

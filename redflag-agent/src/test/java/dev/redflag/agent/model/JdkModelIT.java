@@ -6,6 +6,7 @@ import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Programs whose verdict depends on the model of the JDK, on each installed JDK. */
 @ParameterizedClass
 @MethodSource("dev.redflag.testkit.jvm.Jdk#all")
+@Tag("newest")
 class JdkModelIT {
   private final Jdk jdk;
   @TempDir Path directory;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Applies the rules for JDK 26's lazy constants to stand-ins that have the same member names. */
 @Tag("full")
 @EnabledForJreRange(maxVersion = 25)
+@Tag("gate")
 class LazyConstantsIT {
   private static final String CONSTANT =
       """

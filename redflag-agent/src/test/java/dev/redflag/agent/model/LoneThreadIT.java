@@ -65,6 +65,7 @@ class LoneThreadIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void racesAreFoundIfTheLoneThreadComesFirst() {
     assertThat(racesOf("First", 7))
         .containsExactlyInAnyOrder(
@@ -90,18 +91,21 @@ class LoneThreadIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aFinalizerCountsOnceItsObjectExists() {
     assertThat(racesOf("Finalizer", 2)).isEmpty();
   }
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aMonitorWithoutAnEntryStillOrders() {
     assertThat(racesOf("Monitor", 1)).isEmpty();
   }
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aNewThreadsFirstRaceHasBothStacksAfterTheBudgetIsSpent() {
     run("prune=on", "LateThreads");
     assertThat(findings())

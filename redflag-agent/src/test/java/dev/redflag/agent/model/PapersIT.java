@@ -111,6 +111,7 @@ class PapersIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aDebuggerStopsInTheRacingThreadAndContinues() throws Exception {
     LaunchingConnector connector = Bootstrap.virtualMachineManager().defaultConnector();
     Map<String, Connector.Argument> arguments = connector.defaultArguments();

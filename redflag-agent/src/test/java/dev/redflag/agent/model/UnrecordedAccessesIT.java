@@ -65,6 +65,7 @@ class UnrecordedAccessesIT {
     "finalizer, ignores, prune=on, 1",
   })
   @Tag("full")
+  @Tag("gate")
   void onlyAUseOfAHotClassAcquiresItsInitializer(
       String reader, String use, String options, int findings) {
     Outcome outcome = run(options, "HotClassUse", reader, use);
@@ -80,6 +81,7 @@ class UnrecordedAccessesIT {
     "alone, prune=no-young-objects:no-single-thread, true",
   })
   @Tag("full")
+  @Tag("gate")
   void unrecordedArraysHaveNoShadows(String threads, String options, boolean shadows) {
     Outcome outcome = run(options, "ShadowFree", threads);
 

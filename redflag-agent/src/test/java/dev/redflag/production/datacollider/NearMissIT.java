@@ -48,6 +48,7 @@ class NearMissIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void anExceptionLeadsToTheOtherUserOfItsCollection() {
     Outcome outcome = run("halt-on-race", "programs.SampledLater", "failing");
     assertThat(outcome.stdout()).isEqualToIgnoringNewLines("failed");
@@ -60,6 +61,7 @@ class NearMissIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aCollectionInAnArgumentIsReadUnlessTheCallLocksFirst() throws IOException {
     List<String> racing = sites("// races");
     List<String> locking = sites("// locks");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @MethodSource("jdks")
 @Tag("full")
+@Tag("gate")
 class ChaseIT {
   private static final String WRITE = "programs.Chased.write(Chased.java)@1";
   private static final String READ = "programs.Chased.read(Chased.java)@0";

@@ -82,6 +82,7 @@ class SampledObjectsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void dataColliderSamplesALoopThatNeverReturns() {
     assertThat(run("detector=datacollider,halt-on-race", "programs.Endless").stderr())
         .contains("Variable: programs.Endless.count");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code redflag explore} on programs, as a user runs it. */
+@Tag("newest")
 class ExploreIT {
   @TempDir static Path classes;
   @TempDir Path directory;
@@ -69,6 +70,7 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("jdks")
+  @Tag("gate")
   void theCommonPoolAndVirtualThreadsAreControlled(Jdk jdk) throws IOException {
     Exploring user = on(jdk);
     assertStatus(user.explore("--seed 1 --schedules 100", "Bugs parallelStream fixed"), 0);
@@ -81,6 +83,7 @@ class ExploreIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aFailureAppearsInEveryReportAndABaselineCoversIt() throws IOException {
     Exploring user = on(Jdk.running());
     String program = "Bugs lockLeftByDeadThread";
@@ -117,6 +120,7 @@ class ExploreIT {
     "threadStates, 0, no failure",
     "plainSpin, 66, no failure"
   })
+  @Tag("gate")
   void theLimitsCauseNoFalseFailure(String name, int status, String text) throws IOException {
     Exploring user = on(Jdk.running());
     Outcome outcome = user.explore("--seed 1 --schedules 8", "Edges " + name);
@@ -128,6 +132,7 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"--early-timeouts, sleepAsJoin", "--schedules=3000, randomNumbers"})
+  @Tag("gate")
   void timeoutsClocksAndRandomNumbersReplay(String option, String name) throws IOException {
     Exploring user = on(Jdk.running());
     assertStatus(user.explore("--seed 1 " + option, "Edges " + name), 66);
@@ -139,6 +144,7 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("jdks")
+  @Tag("gate")
   void aSourceFileIsExplored(Jdk jdk) throws IOException {
     Exploring user = new Exploring(jdk, directory, directory);
     Files.copy(Exploring.SOURCES.resolve("Bugs.java"), directory.resolve("Bugs.java"));

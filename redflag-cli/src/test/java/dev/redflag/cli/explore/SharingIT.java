@@ -119,6 +119,7 @@ class SharingIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aModeThatCannotKnowSaysSo() throws IOException {
     assertThat(user().test("--mode fast", "MoreTest").stderr())
         .contains(

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests are explored in worker JVMs, which neither harm other tests nor give a wrong verdict. */
+@Tag("newest")
 class WorkerIT {
   @TempDir static Path classes;
   @TempDir Path directory;
@@ -89,6 +90,7 @@ class WorkerIT {
     "'', BackwardsClockTest DuplicateRandomTest Samples$SharedPool, 4",
     "'', -Dfixed=true Samples$LeftBehind, 1"
   })
+  @Tag("gate")
   void correctTestsPassUnderControl(String options, String classNames, int explored)
       throws IOException {
     assertStatus(0, options, classNames);
@@ -132,6 +134,7 @@ class WorkerIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("jdks")
+  @Tag("gate")
   void virtualThreadsCountAsASecondThread(Jdk jdk, @TempDir Path newer) throws IOException {
     assumeTrue(jdk.feature() >= 21);
     for (String name : List.of("programs", "tests", "tests21")) {
@@ -148,6 +151,7 @@ class WorkerIT {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"'', Samples$FifthRun", "--explore, Samples$SpuriousInTest"})
+  @Tag("gate")
   void aSuspectedFailureNeitherFailsNorEntersABaseline(String options, String className)
       throws IOException {
     assertThat(assertStatus(0, options, className).stderr())
@@ -186,6 +190,7 @@ class WorkerIT {
   @Tag("full")
   @Test
   @DisabledOnOs(OS.WINDOWS)
+  @Tag("gate")
   void aWorkerThatDiesIsNamedAndReplaced() throws IOException {
     assertThat(assertStatus(66, "--schedules 200 --seed 1", "Samples$KillsItsWorker").stderr())
         .contains("was cut off: its JVM ended with status 137");
@@ -194,6 +199,7 @@ class WorkerIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void anInternalErrorInAWorkerMakesTheRunIncomplete() {
     assertThat(assertStatus(70, "", "Samples$BreaksItsWorker").stderr())
         .contains("an exploration failed", "an internal error occurred");
@@ -201,6 +207,7 @@ class WorkerIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aSetUpThatFailsInTheWorkerIsNamed() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -213,6 +220,7 @@ class WorkerIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aFailedSetUpNamesItsRootCause() {
     assertThat(assertStatus(0, "", "Samples$WrapsItsCause").stderr())
         .contains("no context, caused by java.lang.Exception: locked file");
@@ -220,6 +228,7 @@ class WorkerIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aRaceInAWorkerFailsItsTestAndIsStored() throws IOException {
     Outcome outcome = user().test("--schedules 10 --session run.session", "Samples$RareRace");
     assertThat(outcome.stdout()).contains("races() FAILED", "Data race on Samples$RareRace.count");
@@ -231,6 +240,7 @@ class WorkerIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void anotherDetectorRunsAMarkedTestOnceAndSaysSo() {
     assertThat(assertStatus(0, "--mode fast", "BackwardsClockTest").stderr())
         .contains("tests with @Explore run only once");

@@ -108,6 +108,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aRaceOnAKeptConnectionIsStoredWithoutValuesAndCanBeAccepted() throws IOException {
     Outcome found = run("--rows --no-values --session run.session", JUPITER + "Kept");
     assertStatus(found, 66);
@@ -127,6 +128,7 @@ class RowsIT {
 
   @ParameterizedTest
   @MethodSource("dev.redflag.testkit.jvm.Jdk#all")
+  @Tag("gate")
   void aRehearsedCallRunsAsTheSubjectOfJaas(Jdk jdk) throws IOException {
     Outcome outcome = run(jdk, "--rows", JUPITER + "LoggedIn");
     assertStatus(outcome, 66);
@@ -134,6 +136,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void staticMocksStayAndTasksCannotCommit() throws IOException {
     Outcome outcome = run("--rows --fail-on project", JUPITER + "Harmless");
     assertStatus(outcome, 0);
@@ -152,6 +155,7 @@ class RowsIT {
         "org.junit.runner.JUnitCore office.DeskTests$OnJunit4",
         "org.testng.TestNG -usedefaultlisteners false -testclass office.DeskTests$OnTestNg"
       })
+  @Tag("gate")
   void aDataRaceIsFoundAndATestThatFailsAfterwardsIsSkipped(String command) throws IOException {
     assertStatus(run("--rows", command), 66);
     assertThat(report().findings())
@@ -163,6 +167,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aRunWhoseTestsAreAllExcludedRehearsesNothingAndDoesNotPass() throws IOException {
     Outcome outcome =
         run("--rows --not-twinned *Kept", JUPITER + "Excluded -c office.DeskTests$Kept");
@@ -172,6 +177,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aKilledJvmLeavesNoRehearsedRow() throws IOException {
     String url = "-Durl=jdbc:h2:./office;WRITE_DELAY=0 ";
     assertStatus(run("--rows", url + JUPITER + "Dying"), 9);
@@ -184,6 +190,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void correctProgramsStayUnharmedAndEachWriterIsCountedOrNamed() throws IOException {
     Outcome outcome = run("--rows --fail-on project", DEPOT + "Correct");
 
@@ -209,6 +216,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void callsOfOneBranchLeaveRehearsalsForAnother() throws IOException {
     assertStatus(run("--rows", DEPOT + "Branching"), 66);
     assertThat(report().rowRaces())
@@ -217,6 +225,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aHelperOfSeveralTestsIsRehearsedForEachOfThem() throws IOException {
     assertStatus(run("--rows", DEPOT + "Helped"), 66);
     assertThat(report().rowRaces())
@@ -225,6 +234,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aTestWithoutRehearsalStaysFailedUnlessAnEarlierOneExplainsIt() throws IOException {
     Outcome outcome = run("--rows", DEPOT + "Failing");
 
@@ -238,6 +248,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aRehearsalThatWasNotUndoneStopsAllOthersAndFailsTheRun() throws IOException {
     Outcome outcome = run("--rows", DEPOT + "Damaging");
 
@@ -248,6 +259,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void noRehearsedWorkReachesAQueue() throws IOException {
     Outcome outcome = run("--rows --fail-on project", MEMORY + "Queues");
 
@@ -263,6 +275,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void noRehearsedValueStaysInACacheAndRacesAreStillFound() throws IOException {
     Outcome outcome = run("--rows --fail-on project", MEMORY + "Caches");
 
@@ -278,6 +291,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void aManagerThatIsOnlyLoadedStopsNothing() throws IOException {
     assertStatus(run("--rows --only-project", FEEDS + "WithoutJta"), 66);
     assertThat(report().rowRaces())
@@ -286,6 +300,7 @@ class RowsIT {
   }
 
   @Test
+  @Tag("gate")
   void jtaOnH2() throws IOException {
     assertJtaAgreesWithTwoConnections("");
   }
@@ -319,6 +334,7 @@ class RowsIT {
 
   @Test
   @Tag("databases")
+  @Tag("gate")
   void copyIsNeverRehearsed(@TempDir Path data) throws IOException {
     try (PostgresServer server = PostgresServer.start(data)) {
       Outcome outcome =

@@ -82,6 +82,7 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void whatIsMockedNeverRuns() throws IOException {
     Result result =
         run("--twins", "ClassMockTest FieldMockTest LazyMockTest CommonMockTest HalfSetUpTest");
@@ -97,6 +98,7 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aTestThatSwapsAMockIntoSharedStateRunsOnce() throws IOException {
     Result result = run("--twins", "SwappedMockTest MeterTest");
 
@@ -111,6 +113,7 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void onlyWhatWasCheckedCountsAndASetterHidesNoRace() throws IOException {
     Result result = run("--twins", "UncheckedTest");
     assertThat(result.problems(false)).containsExactly("Office$Tickets.next");
@@ -125,6 +128,7 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void checkThenActsPassTheSameTable() throws IOException {
     Result result = run("--twins --atomicity", "CheckThenActTest");
 
@@ -136,6 +140,7 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aGreenRunIsBriefAndSaysWhatWasNotShared() throws IOException {
     Result result =
         run("--twins --not-twinned **/OnceTest.java,RacyTest.lazily", "MeterTest InheritingTest");
@@ -151,6 +156,7 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aMistypedExclusionIsReportedBeforeTheFirstTest() throws IOException {
     Result result = run("--twins --not-twinned OnceTest#byPatern --not-explored Onec*", "OnceTest");
 

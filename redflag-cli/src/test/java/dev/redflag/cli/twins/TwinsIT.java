@@ -118,6 +118,7 @@ class TwinsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void aRunWithoutTwinsDoesNotPass() throws IOException {
     Result result = run("--twins --not-twinned OnceTest --thread-safe no.such.*", "OnceTest");
 
@@ -128,6 +129,7 @@ class TwinsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void theRunGoesOnWhicheverTwinBlocks() throws IOException {
     Result result = run("--twins", "BlockingTest FixedPortTest OwnThreadsTest");
 
@@ -143,6 +145,7 @@ class TwinsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void injectedServicesAreSharedAndMocksAreNot() throws IOException {
     Result result = run("--twins", "MockingTest GuiceTest MockitoRunnerTest");
 
@@ -154,6 +157,7 @@ class TwinsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void theTwinsOfAnExploredTestFailUnderAScheduleThatReplays() throws IOException {
     Result explored = run("--seed 1 --schedules 200", "ExploredTest");
     assertThat(explored.run().openFailures()).as(explored.stderr()).isNotEmpty();
@@ -171,6 +175,7 @@ class TwinsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void spiesFieldInitializersAndRemovedElementsHideNoRace() throws IOException {
     Result result =
         run(
@@ -190,6 +195,7 @@ class TwinsIT {
 
   @Tag("full")
   @Test
+  @Tag("gate")
   void fixturesAreCollectedAndALackOfMemoryOnlySkipsItsTest() throws IOException {
     Result result = run("--twins", "MemoryTest");
 

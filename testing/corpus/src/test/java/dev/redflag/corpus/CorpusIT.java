@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * known-gaps.txt} lists those whose verdict is known to be wrong still: their tests are skipped
  * where they would fail, and count among the passing ones where they do not.
  */
+@Tag("newest")
 class CorpusIT {
   private static final String SELECTED = System.getProperty("corpus", "");
 

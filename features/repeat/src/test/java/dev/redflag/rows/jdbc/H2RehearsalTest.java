@@ -101,6 +101,7 @@ class H2RehearsalTest extends RehearsalContract {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aCallThatBlocksIsRolledBackAndCanWriteNoMore() throws Exception {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     CompletableFuture<Throwable> lateWrite = new CompletableFuture<>();
@@ -118,6 +119,7 @@ class H2RehearsalTest extends RehearsalContract {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void aCallThatWaitsForTheCommitOfAnUnrelatedThreadIsNamedWithThatReason() throws Exception {
     try (Connection other = connect()) {
       FutureTask<Object> commit =

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("databases")
+@Tag("gate")
 class MariaDbRehearsalTest extends RehearsalContract {
   private MariaDbServer server;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("databases")
+@Tag("gate")
 class PostgresRehearsalTest extends RehearsalContract {
   private PostgresServer server;
 

@@ -212,6 +212,7 @@ abstract class RehearsalHarness {
   /** The system property {@code redflag.services} sets the number of seeds. */
   @Test
   @Tag("full")
+  @Tag("gate")
   void generatedServicesHaveOnlyRacesThatTwoConnectionsCanProduce() throws Exception {
     int seeds = Integer.getInteger("redflag.services", 40);
     int proved = 0;

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The predictions against an exhaustive search, the textbook examples and the published counts. */
 @Tag("full")
+@Tag("gate")
 class PredictionTest {
   private static final int TRACES = 10_000;
   private static final int UNBOUNDED = 1 << 20;

@@ -73,6 +73,7 @@ class FastModeIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
   void withoutABudgetRetirementIsPermanent() throws IOException {
     Outcome outcome = run("budget=0", "LateRaces", "field", "new", "1");
 
