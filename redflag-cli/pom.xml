@@ -225,6 +225,16 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Commands that tests run save their results, which must not displace the user's. -->
+          <environmentVariables>
+            <XDG_CACHE_HOME>${project.build.directory}/user-cache</XDG_CACHE_HOME>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <excludedGroups>${excluded} | ${full.excluded} | ${databases.excluded}</excludedGroups>

@@ -2,6 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.cli.launch.RecentReports;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
@@ -32,6 +33,7 @@ class OneBugIT {
   private static Outcome redflag(List<String> words) {
     return ForkedJvm.of(Jdk.running())
         .in(directory)
+        .option("-Dredflag.cacheDir=" + directory.resolve("cache")) // Other tests save results too.
         .option("-XX:TieredStopAtLevel=1", "-jar")
         .run(COMMAND.toString(), words.toArray(new String[0]));
   }
@@ -138,8 +140,11 @@ class OneBugIT {
   }
 
   @Test
-  void explainFindsACitedIdInTheReportOfTheBuild() {
+  void explainFindsACitedIdInTheReportOfTheBuild() throws IOException {
     String id = matches(console, "Structures.names\\R.*finding (\\w{6})").get(0);
+    for (Path saved : new RecentReports(directory.resolve("cache")).newestFirst()) {
+      Files.delete(saved);
+    }
     assertThat(redflag(List.of("explain", id)).stdout())
         .contains(id, "Part of: programs.Structures$NameTable in programs.Structures.names");
   }

@@ -21,7 +21,7 @@ public record RecentReports(@Nullable Path cache) {
 
   /** Returns the reports in the directory that the environment or the platform chooses. */
   public static RecentReports ofUser() {
-    String chosen = System.getenv("REDFLAG_CACHE_DIR");
+    String chosen = System.getProperty("redflag.cacheDir", System.getenv("REDFLAG_CACHE_DIR"));
     try {
       return new RecentReports((chosen == null || chosen.isBlank()) ? null : Path.of(chosen));
     } catch (InvalidPathException e) {

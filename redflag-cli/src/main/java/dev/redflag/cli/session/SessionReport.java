@@ -6,7 +6,6 @@ import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.cli.launch.OutputFiles;
-import dev.redflag.cli.launch.RecentReports;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.report.file.OutputKind;
@@ -100,7 +99,6 @@ public final class SessionReport {
     Run run = known.applyTo(input.read(sessions));
     input.progress().tell("writing %,d findings", run.findings().size());
     write(run);
-    RecentReports.ofUser().save(run);
     RunText text = new RunText(run, policy);
     if (outputs.isNone()) {
       out.print(Colors.forStandardOutput(verbose ? text.everyFinding() : text.blocks()));
