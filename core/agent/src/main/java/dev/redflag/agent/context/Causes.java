@@ -103,13 +103,12 @@ final class Causes {
     return isNamed ? null : owners.find(race, finding);
   }
 
-  /** Returns true if the project shares a library's object, whose fields change together. */
+  /** Returns true if the project shares a library's structure, and the pattern would hide that. */
   private boolean isLibraryStructure(RaceRecord race, Finding finding) {
     RaceClass pattern = finding.raceClass();
+    boolean namesNoMistake = pattern == RaceClass.ARRAY_ELEMENT || pattern == RaceClass.UNORDERED;
     return finding.context().jar() != null
-        && !pattern.benign()
-        && pattern != RaceClass.LAZY_INITIALIZATION
-        && pattern != RaceClass.DOUBLE_CHECKED_LOCKING
+        && (namesNoMistake || blamesVisibility(finding) || pattern == RaceClass.TORN_VALUE)
         && owners.find(race, finding) != null;
   }
 
