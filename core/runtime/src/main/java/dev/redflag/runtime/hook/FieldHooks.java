@@ -58,7 +58,7 @@ public final class FieldHooks {
   @ForceInline
   public static void readField(Object target, long written, long read, ThreadState t, int site) {
     if (EPOCHS
-        ? !t.skips(written, read) && !t.hasReadUnfrozen(written, read)
+        ? !t.skipsRead(written, read)
         : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
       frozenOrFirstRead(target, SiteBindings.slot(site), read, t, site);
     }

@@ -376,16 +376,21 @@ public final class ThreadState {
    */
   @ForceInline
   public boolean hasRead(long written, long read) {
-    return hasReadUnfrozen(written, read) || hasReadFrozen(read);
+    return isPresent(read)
+        || isPresent(written)
+        || ((read ^ readMark) & readMarkMask) == 0
+        || hasReadFrozen(read);
   }
 
   /**
-   * The part of {@link #hasRead} that is inlined for a field. It is written out, because each
-   * method that a hook calls takes from what HotSpot inlines of the program.
+   * The inlined test of a field's read: {@link #hasRead} without frozen reads, or {@link #skips}.
+   * It is written out, because each method that a hook calls takes from what HotSpot inlines of the
+   * program.
    */
   @ForceInline
-  public boolean hasReadUnfrozen(long written, long read) {
+  public boolean skipsRead(long written, long read) {
     return (read ^ epoch) << Epoch.SITE_BITS == 0
+        || skips(written, read)
         || (written ^ epoch) << Epoch.SITE_BITS == 0
         || ((read ^ readMark) & readMarkMask) == 0;
   }
