@@ -47,7 +47,8 @@
     <module>features/launch</module>
     <module>features/explore-runtime</module>
     <module>features/explore</module>
-    <module>features/repeat</module>
+    <module>features/twins</module>
+    <module>features/rehearsals</module>
     <module>features/pairs-file</module>
     <module>features/production-runtime</module>
     <module>features/production</module>

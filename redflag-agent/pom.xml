@@ -45,7 +45,12 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-repeat</artifactId>
+      <artifactId>redflag-twins</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
+      <artifactId>redflag-rehearsals</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

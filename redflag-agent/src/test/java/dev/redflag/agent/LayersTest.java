@@ -146,7 +146,6 @@ class LayersTest {
               "dev.redflag.production..",
               "dev.redflag.launch..",
               "dev.redflag.record..",
-              "dev.redflag.repeat..",
               "dev.redflag.rows..",
               "dev.redflag.twins..")
           .whereLayer("agent")

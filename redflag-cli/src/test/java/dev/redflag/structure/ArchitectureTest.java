@@ -79,8 +79,8 @@ class ArchitectureTest {
   void aFeaturesPackagesAreNamedAfterIt() throws IOException {
     for (String module : modulesIn("features")) {
       String name =
-          module.equals("features/repeat")
-              ? "(repeat|twins|rows)"
+          module.equals("features/rehearsals")
+              ? "rows"
               : module.substring("features/".length()).replace('-', '.');
       String hooks = module.endsWith("-runtime") ? "|java.redflag" : "";
       assertThat(packagesOf(module))
@@ -221,8 +221,7 @@ class ArchitectureTest {
             "features/explore/src/main/java",
             "features/explore-runtime/src/main/java",
             "features/production-runtime/src/main/java",
-            "features/repeat/src/main/java/dev/redflag/twins",
-            "features/repeat/src/main/java/dev/redflag/repeat",
+            "features/twins/src/main/java",
             "core/runtime/src/main/java/dev/redflag/runtime/mode")) {
       try (Stream<Path> files = Files.walk(Path.of("..", root))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {

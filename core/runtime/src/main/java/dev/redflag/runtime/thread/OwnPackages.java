@@ -26,7 +26,6 @@ public final class OwnPackages {
           "dev.redflag.predict.",
           "dev.redflag.production.",
           "dev.redflag.record.",
-          "dev.redflag.repeat.",
           "dev.redflag.rows.",
           "dev.redflag.twins.");
 

@@ -1,0 +1,222 @@
+package dev.redflag.rows;
+
+import dev.redflag.agent.lifecycle.Debugger;
+import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.rows.call.ProgramState;
+import dev.redflag.rows.call.ServiceCall;
+import dev.redflag.rows.jdbc.CallOutcome;
+import dev.redflag.rows.jdbc.Execution;
+import dev.redflag.rows.jdbc.JdbcGate;
+import dev.redflag.rows.jdbc.Loan;
+import dev.redflag.rows.jdbc.Race;
+import dev.redflag.rows.jdbc.Rehearsal;
+import dev.redflag.rows.jdbc.TestTransaction;
+import dev.redflag.rows.memory.RehearsedMemory;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.twins.roots.Roots;
+import dev.redflag.twins.round.Rounds;
+import dev.redflag.twins.shared.CodeRoles;
+import dev.redflag.twins.shared.Hidden;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One rehearsal of one call: what its executions need to know, and the races that it reports. */
+final class RehearsedCall implements Execution.Subject {
+  private static final String GENERATED_SCHEMA =
+      "The test's schema was generated from the entities. If production has a constraint that it lacks, declare it in the entity too.";
+  private static final String RELEASED_EARLY =
+      "The method's lock does not help, because it is released before the transaction commits.";
+
+  /** What all rehearsals of a JVM use. */
+  record Setting(
+      Rounds rounds,
+      RehearsedThreads threads,
+      JdbcGate gate,
+      Collection<String> threadLocalOwners,
+      boolean showsValues) {}
+
+  private final Setting setting;
+  private final ServiceCall call;
+  private final TestCase test;
+  private final RehearsedThreads.Group group;
+  private final RehearsedMemory memory;
+  private final boolean hasTimeLimits = !Debugger.isPresent();
+
+  RehearsedCall(Setting setting, ServiceCall call, TestCase test) {
+    this.setting = setting;
+    this.call = call;
+    this.test = test;
+    this.memory = new RehearsedMemory(setting.rounds.roles());
+    this.group =
+        new RehearsedThreads.Group(
+            setting.rounds.holdRaces(
+                () -> new Roots(call.sharedInstances(), List.of(), List.of())));
+  }
+
+  /**
+   * The end of a rehearsal.
+   *
+   * @param reason why it is not complete, as a clause; empty if it is
+   * @param changedHolders the objects and classes of the project whose fields it has changed
+   * @param usedKeys the tables whose next keys it has used up
+   * @param dependsOnCache whether a later execution has used what an earlier one kept in memory
+   * @param unrestored the kinds of objects that it has changed for good
+   * @param damage what shows that it may not have been undone, as a clause
+   */
+  record Result(
+      Rehearsal.Extent extent,
+      List<RowRace> races,
+      String reason,
+      List<Object> changedHolders,
+      List<String> usedKeys,
+      boolean dependsOnCache,
+      Set<String> unrestored,
+      @Nullable String damage) {}
+
+  /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
+  Result run() {
+    try {
+      call.prepare();
+    } catch (RuntimeException | LinkageError e) {
+      String reason = "its preparation " + CallOutcome.of(e).text();
+      return new Result(
+          Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), false, Set.of(), null);
+    }
+    Optional<ProgramState> before = Hidden.get(() -> Optional.of(call.state()), Optional.empty());
+    Hidden.run(() -> memory.addRoot(call.target()));
+    Loan loan = setting.gate.begin(Hidden.get(call::relation, TestTransaction.SEPARATE));
+    memory.begin(loan::stop);
+    Rehearsal.Result result;
+    try {
+      result = setting.threads.aside(test, () -> Rehearsal.run(loan, this));
+    } finally {
+      memory.end();
+      setting.gate.end(loan);
+      Hidden.run(() -> group.races.judge(test));
+    }
+    if (loan.dependsOnCache()) {
+      Hidden.run(memory::undoStores);
+    } else if (result.extent() == Rehearsal.Extent.WITHOUT_CHECK && result.inserted().isEmpty()) {
+      Hidden.run(memory::undoNumbers); // An update without a query may write a cached number.
+    }
+    Hidden.run(memory::undoCounters);
+    Set<String> unrestored = Hidden.get(memory::unrestored, new TreeSet<>());
+    if (loan.hasStaleCache()) {
+      unrestored.add("a cache");
+    }
+    String stopReason = loan.stopReason();
+    boolean usesSequences = setting.gate.hasUsedSequence();
+    return new Result(
+        stopReason == null ? result.extent() : Rehearsal.Extent.STOPPED,
+        stopReason == null ? result.races().stream().map(this::describe).toList() : List.of(),
+        stopReason == null ? result.reason() : stopReason,
+        Hidden.get(() -> before.map(ProgramState::changedHolders).orElse(List.of()), List.of()),
+        result.inserted().entrySet().stream()
+            .filter(table -> table.getValue() || usesSequences)
+            .map(Map.Entry::getKey)
+            .toList(),
+        loan.dependsOnCache(),
+        unrestored,
+        loan.damage());
+  }
+
+  private RowRace describe(Race race) {
+    List<String> notes = new ArrayList<>();
+
+    if (race.isBeforeCommit() || call.isSynchronizedInTransaction()) {
+      notes.add(RELEASED_EARLY);
+    }
+    boolean constraintHelps =
+        race.pattern() == RowPattern.EXTRA_ROW || race.pattern() == RowPattern.DUPLICATE_VALUE;
+    if (constraintHelps
+        && race.cause().fix().contains("unique")
+        && setting.gate.hasGeneratedSchema()) {
+      notes.add(GENERATED_SCHEMA);
+    }
+    String doubt =
+        group.mockedLock == null
+            ? call.doubt()
+            : "the test mocks " + group.mockedLock + ", which may take a lock in production";
+    return new RowRace(
+        call.name(),
+        race.table(),
+        race.pattern(),
+        test.name(),
+        race.difference(),
+        race.steps(),
+        notes,
+        race.cause(),
+        race.doubt() == null ? doubt : race.doubt(),
+        null);
+  }
+
+  @Override
+  public Supplier<CallOutcome> newCall() {
+    Supplier<CallOutcome> failed = () -> new CallOutcome(false, "cannot be repeated");
+    return Hidden.get(
+        () ->
+            setting.threads.enlist(
+                group, memory.changes(), test, call.repetition(setting.threadLocalOwners)),
+        failed);
+  }
+
+  @Override
+  public @Nullable Supplier<CallOutcome> undoMemory() {
+    Runnable eviction = memory.undoExecution();
+    if (eviction == null) {
+      return null;
+    }
+    Supplier<CallOutcome> call =
+        () -> {
+          try {
+            eviction.run();
+            return new CallOutcome(true, "");
+          } catch (RuntimeException | LinkageError e) {
+            return CallOutcome.of(e);
+          }
+        };
+    // The tasks that a listener starts are refused, and what it changes in memory is dropped.
+    return Hidden.call(() -> setting.threads.enlist(group, memory.changesOfEviction(), test, call));
+  }
+
+  /** A write at the commit of the method's own transaction has no frame of main code. */
+  @Override
+  public String location() {
+    CodeRoles roles = setting.rounds.roles();
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .filter(
+                        frame ->
+                            roles.isWrittenMain(frame.getClassName()) && frame.getLineNumber() > 0)
+                    .findFirst())
+        .map(
+            frame ->
+                new StackTraceElement(
+                        frame.getClassName(),
+                        frame.getMethodName(),
+                        frame.getFileName(),
+                        frame.getLineNumber())
+                    .toString())
+        .orElse(call.frame());
+  }
+
+  @Override
+  public boolean showsValues() {
+    return setting.showsValues;
+  }
+
+  @Override
+  public boolean hasTimeLimits() {
+    return hasTimeLimits;
+  }
+}

@@ -1,0 +1,128 @@
+package dev.redflag.rows;
+
+import dev.redflag.agent.output.RehearsalLog;
+import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.tests.TestObserver.Turn;
+import dev.redflag.analysis.finding.GeneratedNames;
+import dev.redflag.rows.call.ServiceCall;
+import dev.redflag.rows.instrument.CallWeaver;
+import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.runtime.work.RunningTests;
+import dev.redflag.twins.shared.CodeRoles;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Names the methods of main code that write to a database during a test, each with the reason why
+ * it was not compared. The report leaves out those that another rehearsal has compared. Callers
+ * have the hooks off. Safe for use by several threads.
+ */
+final class UncomparedWriters {
+  private static final String NOT_OFFERED =
+      "it is no handler of Spring MVC or JAX-RS, and no test calls it in the test's own thread";
+
+  private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
+
+  /** Occurs in the names of the classes and methods that may commit for a handler. */
+  private static final Pattern AROUND_HANDLER = Pattern.compile("(?i)filter|interceptor|listener");
+
+  private final CodeRoles roles;
+  private final RehearsalLog log;
+  private final TestFailures tests;
+
+  /** By the name in a stack frame, the name of the method in reports. */
+  private final Map<String, String> names = new ConcurrentHashMap<>();
+
+  private final Map<String, String> reasons = new ConcurrentHashMap<>();
+
+  /** The methods whose reason came from a rehearsal, and so says more than any other. */
+  private final Set<String> tried = ConcurrentHashMap.newKeySet();
+
+  private final Set<String> written = ConcurrentHashMap.newKeySet();
+
+  /** A filter may commit a session, and so write what the thread's latest handler has changed. */
+  private final ThreadLocal<String> latestHandler = ThreadLocal.withInitial(() -> "");
+
+  UncomparedWriters(CodeRoles roles, RehearsalLog log, TestFailures tests) {
+    this.roles = roles;
+    this.log = log;
+    this.tests = tests;
+  }
+
+  /** Notes a call that a test or a request is about to make. */
+  void onCall(ServiceCall call) {
+    call.frameNames().forEach(frame -> names.put(frame, call.name()));
+    latestHandler.set(call.isHandler() ? call.name() : "");
+  }
+
+  /** Notes why a call is not rehearsed, as a clause, in case it writes. */
+  void onDeclined(String method, String reason) {
+    if (!tried.contains(method)) {
+      reasons.put(method, reason);
+    }
+  }
+
+  /** Notes why a rehearsal has not compared a method, as a clause, in case it writes. */
+  void onIncomplete(String method, String reason) {
+    tried.add(method);
+    reasons.put(method, reason);
+  }
+
+  /** Names a method that was not compared, whether or not the test's own call writes. */
+  void name(String method, String reason) {
+    onIncomplete(method, reason);
+    log.addNotRehearsed(method, reason);
+  }
+
+  /** Notes that the current thread writes to a database. */
+  void onWrite() {
+    TestCase test = RunningTests.sole();
+    if (test != null && tests.observer().turnOf(test.name()) == Turn.TWINS) {
+      return;
+    }
+    String method =
+        RunningTests.isAnyRunning() ? StackWalker.getInstance().walk(this::entryOf) : "";
+    if (!method.isEmpty()) {
+      written.add(method);
+      log.addNotRehearsed(method, reasons.getOrDefault(method, NOT_OFFERED));
+    }
+  }
+
+  /** Returns true if a real call of a method has written. */
+  boolean hasWritten(String method) {
+    return written.contains(method);
+  }
+
+  /**
+   * Returns the method through which a test, a request or a thread has entered main code, if any.
+   */
+  private String entryOf(Stream<StackWalker.StackFrame> frames) {
+    String entry = "";
+    boolean isInCommit = false;
+    for (Iterator<StackWalker.StackFrame> each = frames.iterator(); each.hasNext(); ) {
+      StackWalker.StackFrame frame = each.next();
+      String type = frame.getClassName();
+      isInCommit |= frame.getMethodName().equals("commit");
+      if (!entry.isEmpty() && (roles.isTest(type) || CallWeaver.invokesHandlers(type))) {
+        break;
+      } else if (roles.isMain(type) || type.contains("$$") || GeneratedNames.isGenerated(type)) {
+        if (frame.getMethodName().equals("<clinit>")) {
+          return ""; // It runs once.
+        }
+        String name = type + '.' + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
+        entry =
+            names.getOrDefault(
+                name, (roles.isWrittenMain(type) && !type.contains("$$")) ? name : entry);
+      }
+    }
+    boolean commitsForHandler =
+        isInCommit
+            && !names.containsValue(entry)
+            && (entry.isEmpty() || AROUND_HANDLER.matcher(entry).find());
+    return (commitsForHandler && !latestHandler.get().isEmpty()) ? latestHandler.get() : entry;
+  }
+}
