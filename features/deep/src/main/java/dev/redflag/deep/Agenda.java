@@ -26,19 +26,19 @@ final class Agenda {
   /** The factor by which an estimate may be too low without taking time from a later step. */
   static final int MARGIN = 2;
 
-  private record Rated(Task task, double rate) {}
+  private record Rated(ClassTask task, double rate) {}
 
-  private final List<Task> tasks = new ArrayList<>();
+  private final List<ClassTask> tasks = new ArrayList<>();
   private final Map<Integer, Integer> ofCandidates = new HashMap<>();
   private final Set<Integer> holderMarks = new HashSet<>();
 
   /** Adds the work of a step on a suite. */
-  void add(Step step, OrdinaryRun origin) {
+  void add(DeepStep step, OrdinaryRun origin) {
     origin.holders.values().forEach(holderMarks::addAll);
-    origin.repeatable().forEach(type -> add(Task.of(step, type, holderMarks)));
+    origin.repeatable().forEach(type -> add(ClassTask.of(step, type, holderMarks)));
   }
 
-  void add(List<Task> more) {
+  void add(List<ClassTask> more) {
     tasks.addAll(more);
   }
 
@@ -54,17 +54,17 @@ final class Agenda {
 
   /** Starts no more workers for classes that have shared a JVM, and so likely an application. */
   void exploreInPlace(TestClass.Launch launch) {
-    in(launch, tasksOf(Step.EXPLORATION)).forEach(Task::exploreInPlace);
+    in(launch, tasksOf(DeepStep.EXPLORATION)).forEach(ClassTask::exploreInPlace);
   }
 
-  List<Task> tasksOf(Step step) {
+  List<ClassTask> tasksOf(DeepStep step) {
     return tasks.stream().filter(task -> task.step == step).toList();
   }
 
   /**
    * Returns the tasks whose search the clock has cut short, those with the fewest searches first.
    */
-  List<Task> cutShort(Predicate<Task> scope) {
+  List<ClassTask> cutShort(Predicate<ClassTask> scope) {
     return tasks.stream()
         .filter(task -> task.cutShort > 0 && scope.test(task))
         .sorted(Comparator.comparingInt(task -> task.searches))
@@ -72,16 +72,18 @@ final class Agenda {
   }
 
   /** Returns the waiting tasks that cover something new, in the order of their gain per second. */
-  List<Task> fresh(Step step, Predicate<Task> scope) {
+  List<ClassTask> fresh(DeepStep step, Predicate<ClassTask> scope) {
     Set<Object> covered = new HashSet<>();
-    tasksOf(step).stream().filter(Task::isCovered).forEach(task -> covered.addAll(task.covers));
+    tasksOf(step).stream()
+        .filter(ClassTask::isCovered)
+        .forEach(task -> covered.addAll(task.covers));
     PriorityQueue<Rated> queue =
         new PriorityQueue<>(
             Comparator.comparingDouble(Rated::rate)
                 .reversed()
                 .thenComparing(rated -> rated.task.waiting.iterator().next()));
     waiting(step, scope).forEach(task -> queue.add(rate(task, covered)));
-    List<Task> order = new ArrayList<>();
+    List<ClassTask> order = new ArrayList<>();
     // A gain only shrinks, so a task that keeps its rate is still the best.
     while (!queue.isEmpty() && queue.element().rate > 0) {
       Rated before = queue.remove();
@@ -96,16 +98,16 @@ final class Agenda {
     return order;
   }
 
-  private Rated rate(Task task, Set<Object> covered) {
+  private Rated rate(ClassTask task, Set<Object> covered) {
     return new Rated(task, (double) task.gain(covered, ofCandidates, holderMarks) / task.millis);
   }
 
-  private List<Task> waiting(Step step, Predicate<Task> scope) {
+  private List<ClassTask> waiting(DeepStep step, Predicate<ClassTask> scope) {
     return tasksOf(step).stream().filter(scope).filter(task -> !task.waiting.isEmpty()).toList();
   }
 
   /** Returns the estimated time of some tasks, with the starts of their JVMs. */
-  static long millisOf(List<Task> some) {
+  static long millisOf(List<ClassTask> some) {
     Map<TestClass.Launch, Long> starts = new HashMap<>();
     some.forEach(task -> starts.putIfAbsent(task.type.launch, task.type.startMillis()));
     return some.stream().mapToLong(task -> task.millis).sum()
@@ -113,7 +115,7 @@ final class Agenda {
   }
 
   /** Returns the time that the later steps need for everything new. */
-  long neededAfter(Step step, Predicate<Task> scope) {
+  long neededAfter(DeepStep step, Predicate<ClassTask> scope) {
     return laterThan(step).mapToLong(later -> MARGIN * millisOf(fresh(later, scope))).sum();
   }
 
@@ -122,14 +124,14 @@ final class Agenda {
    * to its weighted share, and nothing if that share cannot cover its start or would cost this step
    * its own.
    */
-  long reservedAfter(Step step, Predicate<Task> scope, long millis) {
-    Map<Step, List<Task>> work = new EnumMap<>(Step.class);
+  long reservedAfter(DeepStep step, Predicate<ClassTask> scope, long millis) {
+    Map<DeepStep, List<ClassTask>> work = new EnumMap<>(DeepStep.class);
     laterThan(step).forEach(later -> work.put(later, fresh(later, scope)));
     work.values().removeIf(List::isEmpty);
     int weights = step.weight + work.keySet().stream().mapToInt(later -> later.weight).sum();
     long available = millis - MARGIN * shortestStart(fresh(step, scope));
     long reserved = 0;
-    for (Map.Entry<Step, List<Task>> later : work.entrySet()) {
+    for (Map.Entry<DeepStep, List<ClassTask>> later : work.entrySet()) {
       long share =
           Math.min(millis * later.getKey().weight / weights, MARGIN * millisOf(later.getValue()));
       if (share >= shortestStart(later.getValue()) && reserved + share <= available) {
@@ -139,23 +141,23 @@ final class Agenda {
     return reserved;
   }
 
-  private static long shortestStart(List<Task> some) {
+  private static long shortestStart(List<ClassTask> some) {
     return some.stream().mapToLong(task -> task.type.startMillis()).min().orElse(0);
   }
 
-  private static Stream<Step> laterThan(Step step) {
-    return Stream.of(Step.values()).filter(other -> other.compareTo(step) > 0);
+  private static Stream<DeepStep> laterThan(DeepStep step) {
+    return Stream.of(DeepStep.values()).filter(other -> other.compareTo(step) > 0);
   }
 
   /** Returns the JVMs of a step that has some time, with the most promising one first. */
-  List<Batch> batches(Step step, Predicate<Task> scope, long millis) {
-    List<Task> fresh = fresh(step, scope);
-    List<Task> spare = new ArrayList<>(waiting(step, scope));
+  List<Batch> batches(DeepStep step, Predicate<ClassTask> scope, long millis) {
+    List<ClassTask> fresh = fresh(step, scope);
+    List<ClassTask> spare = new ArrayList<>(waiting(step, scope));
     spare.removeAll(new HashSet<>(fresh));
     spare.sort(Comparator.comparingLong(task -> task.millis));
     Map<TestClass.Launch, Long> chosen = new LinkedHashMap<>();
     long total = 0;
-    for (Task task : fresh) {
+    for (ClassTask task : fresh) {
       long cost =
           total >= millis
               ? 0
@@ -178,7 +180,7 @@ final class Agenda {
    *
    * @param twinsMillis the time that the rehearsals leave
    */
-  List<Batch> withFollowers(List<Batch> rehearsals, Predicate<Task> scope, long twinsMillis) {
+  List<Batch> withFollowers(List<Batch> rehearsals, Predicate<ClassTask> scope, long twinsMillis) {
     long perStart =
         twinsMillis / Math.max(1, rehearsals.stream().filter(each -> each.millis() > 0).count());
     List<Batch> batches = new ArrayList<>();
@@ -186,19 +188,21 @@ final class Agenda {
       // A class runs only once in a JVM, as in the ordinary run: its set-up may create a table.
       Set<TestClass> rehearsed = new HashSet<>();
       batch.fresh().forEach(task -> rehearsed.add(task.type));
-      Predicate<Task> follows =
+      Predicate<ClassTask> follows =
           task ->
               task.type.launch.equals(batch.launch())
                   && !rehearsed.contains(task.type)
                   && task.type.reusesApplication()
                   && MARGIN * task.type.startMillis() > perStart;
       batches.add(
-          rehearsed.isEmpty() ? batch : batch.followedBy(fresh(Step.TWINS, scope.and(follows))));
+          rehearsed.isEmpty()
+              ? batch
+              : batch.followedBy(fresh(DeepStep.TWINS, scope.and(follows))));
     }
     return batches;
   }
 
-  private static List<Task> in(TestClass.Launch launch, List<Task> some) {
+  private static List<ClassTask> in(TestClass.Launch launch, List<ClassTask> some) {
     return some.stream().filter(task -> task.type.launch.equals(launch)).toList();
   }
 }

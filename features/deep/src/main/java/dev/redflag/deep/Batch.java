@@ -17,15 +17,15 @@ import java.util.Map;
  *     start
  */
 record Batch(
-    Step step,
+    DeepStep step,
     TestClass.Launch launch,
-    List<Task> fresh,
-    List<Task> spare,
-    List<Task> followers,
+    List<ClassTask> fresh,
+    List<ClassTask> spare,
+    List<ClassTask> followers,
     long millis) {
   /** Returns this batch with tasks of twins, which replace the spare tasks of their classes. */
-  Batch followedBy(List<Task> twins) {
-    List<Task> kept = new ArrayList<>(spare);
+  Batch followedBy(List<ClassTask> twins) {
+    List<ClassTask> kept = new ArrayList<>(spare);
     twins.forEach(follower -> kept.removeIf(task -> task.type.equals(follower.type)));
     return new Batch(step, launch, fresh, kept, twins, millis);
   }
@@ -39,18 +39,21 @@ record Batch(
    * @param twinsEnd when the share of the followers' step ends
    * @param later the estimated time of the step's later batches
    */
-  Map<Task, Long> lastStarts(long now, long freshEnd, long spareEnd, long twinsEnd, long later) {
+  Map<ClassTask, Long> lastStarts(
+      long now, long freshEnd, long spareEnd, long twinsEnd, long later) {
     long share = shareOf(freshEnd - now, later);
-    Map<Task, Long> chosen = new LinkedHashMap<>();
+    Map<ClassTask, Long> chosen = new LinkedHashMap<>();
     addFitting(fresh, now, freshEnd, now + share, chosen);
     Map<TestClass, Long> slackEnds =
-        step == Step.EXPLORATION ? Map.of() : slackEnds(List.copyOf(chosen.keySet()), now + share);
+        step == DeepStep.EXPLORATION
+            ? Map.of()
+            : slackEnds(List.copyOf(chosen.keySet()), now + share);
     // Other data may show a race of a method that was rehearsed, and this JVM's start is paid for.
     long paidEnd =
-        (step != Step.REHEARSALS || chosen.isEmpty())
+        (step != DeepStep.REHEARSALS || chosen.isEmpty())
             ? 0
             : now + Math.min(share, Agenda.MARGIN * millis);
-    for (Task task : spare) {
+    for (ClassTask task : spare) {
       long end =
           Math.min(
               Math.max(paidEnd, spareEnd - later),
@@ -78,7 +81,7 @@ record Batch(
    * The tests of a class run together, so its spare tests delay the fresh ones of later classes.
    * Returns by class the time until which they may do that.
    */
-  private static Map<TestClass, Long> slackEnds(List<Task> fresh, long end) {
+  private static Map<TestClass, Long> slackEnds(List<ClassTask> fresh, long end) {
     Map<TestClass, Long> ends = new HashMap<>();
     long slackEnd = end;
     for (int i = fresh.size() - 1; i >= 0; i--) {
@@ -92,10 +95,10 @@ record Batch(
    * Exploration divides its time among all planned tests, so it gets no more than it can search.
    */
   private void addFitting(
-      List<Task> tasks, long now, long limit, long end, Map<Task, Long> chosen) {
-    boolean searches = step == Step.EXPLORATION;
+      List<ClassTask> tasks, long now, long limit, long end, Map<ClassTask, Long> chosen) {
+    boolean searches = step == DeepStep.EXPLORATION;
     long planned = searches ? chosen.keySet().stream().mapToLong(task -> task.millis).sum() : 0;
-    for (Task task : tasks) {
+    for (ClassTask task : tasks) {
       long start = now + task.type.startMillis();
       long needed = searches ? start + planned + task.millis : start;
       if (!task.waiting.isEmpty() && needed <= (chosen.isEmpty() ? limit : end)) {

@@ -40,7 +40,7 @@ public record DeepOptions(
     ordinary.putAll(given);
     IGNORED.forEach(ordinary::remove);
     Set<Option> leftOut = EnumSet.noneOf(Option.class);
-    for (Step step : Step.values()) {
+    for (DeepStep step : DeepStep.values()) {
       if (ordinary.containsKey(step.option) && !Options.flag(step.option, ordinary)) {
         leftOut.add(step.option);
       }
@@ -68,6 +68,6 @@ public record DeepOptions(
 
   /** Returns the line that announces the ordinary run. */
   public static String firstStep() {
-    return "Redflag: step 1 of " + Step.COUNT + ", the ordinary run.";
+    return "Redflag: step 1 of " + DeepStep.COUNT + ", the ordinary run.";
   }
 }

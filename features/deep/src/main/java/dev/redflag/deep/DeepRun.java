@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that follows the ordinary run: the scan, and then the {@linkplain Step steps} that
+ * Everything that follows the ordinary run: the scan, and then the {@linkplain DeepStep steps} that
  * repeat tests in JVMs like those of that run. Other threads may ask for the results at any time.
  */
 public final class DeepRun implements AutoCloseable {
@@ -174,7 +174,7 @@ public final class DeepRun implements AutoCloseable {
     }
     OrdinaryRun run = new OrdinaryRun(suite, logs, omissions);
     suites.add(run);
-    for (Step step : Step.values()) {
+    for (DeepStep step : DeepStep.values()) {
       if (obstacleTo(step, run) == null && !repeater.isStopped()) {
         repeater.add(step, run);
       }
@@ -182,7 +182,7 @@ public final class DeepRun implements AutoCloseable {
     return run;
   }
 
-  private @Nullable String obstacleTo(Step step, OrdinaryRun suite) {
+  private @Nullable String obstacleTo(DeepStep step, OrdinaryRun suite) {
     try {
       Options.of(step.optionsFrom(suite.options));
     } catch (OptionException e) {
@@ -194,7 +194,7 @@ public final class DeepRun implements AutoCloseable {
   }
 
   private void noteIdleSteps() {
-    for (Step step : Step.values()) {
+    for (DeepStep step : DeepStep.values()) {
       if (step.whyIdle != null && !repeater.hasTests(step)) {
         String reason =
             suites.stream()
@@ -209,7 +209,7 @@ public final class DeepRun implements AutoCloseable {
   private void scan(Scanner scanner) {
     console.accept(
         "Redflag: step 2 of "
-            + Step.COUNT
+            + DeepStep.COUNT
             + ", the scan; "
             + Repeater.clockTime(repeater.millisLeft())
             + " left.");
@@ -276,7 +276,9 @@ public final class DeepRun implements AutoCloseable {
       coverage.add("the scan read " + Plural.of(scan.classes(), "class") + ".");
     }
     coverage.addAll(repeater.coverage(all));
-    if (isComplete && faults.isEmpty() && Stream.of(Step.values()).noneMatch(repeater::hasTests)) {
+    if (isComplete
+        && faults.isEmpty()
+        && Stream.of(DeepStep.values()).noneMatch(repeater::hasTests)) {
       coverage.add(
           "only the ordinary run and the scan checked anything, because no other step applies.");
     }

@@ -28,7 +28,8 @@ final class Discoveries {
    *
    * @param guessed the classes that were shared without being declared thread-safe
    */
-  private record Source(Step step, OrdinaryRun origin, List<String> guessed, boolean isInPlace) {}
+  private record Source(
+      DeepStep step, OrdinaryRun origin, List<String> guessed, boolean isInPlace) {}
 
   private final List<Run> runs = new ArrayList<>();
   private final Map<String, Source> sources = new HashMap<>();
@@ -39,15 +40,15 @@ final class Discoveries {
 
   void add(Repetition repetition, Run found) {
     for (Result result : found.results()) {
-      Step step = repetition.stepOf(testsOf(result, repetition.origin));
+      DeepStep step = repetition.stepOf(testsOf(result, repetition.origin));
       List<String> guessed =
-          (step == Step.SHARING && result instanceof Finding finding)
+          (step == DeepStep.SHARING && result instanceof Finding finding)
               ? Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet())
               : List.of();
       sources.merge(
           result.id(),
           new Source(step, repetition.origin, guessed, repetition.isInPlace),
-          (first, next) -> first.step == Step.SHARING ? next : first);
+          (first, next) -> first.step == DeepStep.SHARING ? next : first);
     }
     runs.add(judge(repetition, found));
   }
@@ -56,7 +57,7 @@ final class Discoveries {
    * Returns the results of a repetition, in which everything that rests on a guess is suspected.
    */
   static Run judge(Repetition repetition, Run found) {
-    if (repetition.step != Step.SHARING) {
+    if (repetition.step != DeepStep.SHARING) {
       return found;
     }
     List<Finding> suspected = new ArrayList<>();
@@ -162,7 +163,7 @@ final class Discoveries {
       return failure.replayable() ? failure.schedule() : null;
     }
     Exploration explored =
-        (source != null && source.step == Step.EXPLORATION) ? all.exploration() : null;
+        (source != null && source.step == DeepStep.EXPLORATION) ? all.exploration() : null;
     return explored == null ? null : explored.raceSchedules().get(result.id());
   }
 

@@ -34,7 +34,7 @@ final class Repeater {
   private static final long PROGRESS_SECONDS = 20;
 
   private interface Planner {
-    TimePlan plan(Agenda agenda, Step step, Predicate<Task> scope, long now, long end);
+    TimePlan plan(Agenda agenda, DeepStep step, Predicate<ClassTask> scope, long now, long end);
   }
 
   private final long totalMillis;
@@ -46,7 +46,7 @@ final class Repeater {
   private final Agenda agenda = new Agenda();
 
   private final Discoveries discoveries = new Discoveries();
-  private final Map<Step, StepLedger> ledgers = new EnumMap<>(Step.class);
+  private final Map<DeepStep, StepLedger> ledgers = new EnumMap<>(DeepStep.class);
   private final List<Notice> faults = new ArrayList<>();
   private @Nullable Repetition current;
   private boolean isStopped;
@@ -75,11 +75,11 @@ final class Repeater {
     return System.currentTimeMillis();
   }
 
-  private StepLedger ledgerOf(Step step) {
+  private StepLedger ledgerOf(DeepStep step) {
     return ledgers.computeIfAbsent(step, StepLedger::new);
   }
 
-  synchronized void add(Step step, OrdinaryRun suite) {
+  synchronized void add(DeepStep step, OrdinaryRun suite) {
     agenda.add(step, suite);
     ledgerOf(step).plan(agenda.tasksOf(step));
   }
@@ -89,7 +89,7 @@ final class Repeater {
     agenda.prefer(scan.openCandidates());
   }
 
-  synchronized boolean hasTests(Step step) {
+  synchronized boolean hasTests(DeepStep step) {
     return ledgerOf(step).countPlanned() > 0;
   }
 
@@ -102,7 +102,7 @@ final class Repeater {
   }
 
   /** Runs some tasks for at most this long. Time that one round leaves goes to the next. */
-  void repeat(Predicate<Task> scope, long millis)
+  void repeat(Predicate<ClassTask> scope, long millis)
       throws IOException, OptionException, InterruptedException {
     long start = now();
     synchronized (this) {
@@ -124,11 +124,11 @@ final class Repeater {
     }
   }
 
-  private void runRounds(Predicate<Task> scope, long end, Planner planner)
+  private void runRounds(Predicate<ClassTask> scope, long end, Planner planner)
       throws IOException, OptionException, InterruptedException {
     for (int before = -1; before < countDone(); ) {
       before = countDone();
-      for (Step step : Step.values()) {
+      for (DeepStep step : DeepStep.values()) {
         TimePlan plan;
         synchronized (this) {
           plan = planner.plan(agenda, step, scope, now(), end);
@@ -147,17 +147,17 @@ final class Repeater {
     for (int batch = 0; batch < plan.batches().size(); batch++) {
       boolean isDue = true;
       while (isDue && !isStopped()) {
-        Map<Task, Long> lastStarts = plan.lastStarts(batch, now());
+        Map<ClassTask, Long> lastStarts = plan.lastStarts(batch, now());
         isDue = !lastStarts.isEmpty() && run(lastStarts, end).needsAnotherJvm();
       }
     }
   }
 
   /** Spends the last time on the searches that the clock has cut short. */
-  private void searchLonger(Predicate<Task> scope, long end)
+  private void searchLonger(Predicate<ClassTask> scope, long end)
       throws IOException, OptionException, InterruptedException {
     while (!isStopped()) {
-      Map<TestClass.Launch, Map<Task, Long>> jvms = new LinkedHashMap<>();
+      Map<TestClass.Launch, Map<ClassTask, Long>> jvms = new LinkedHashMap<>();
       synchronized (this) {
         TimePlan.longerSearches(agenda.cutShort(scope), end - now())
             .forEach(
@@ -170,7 +170,7 @@ final class Repeater {
       if (jvms.isEmpty()) {
         return;
       }
-      for (Map<Task, Long> lastStarts : jvms.values()) {
+      for (Map<ClassTask, Long> lastStarts : jvms.values()) {
         if (!isStopped() && now() < end) {
           run(lastStarts, end);
         }
@@ -178,7 +178,7 @@ final class Repeater {
     }
   }
 
-  private RepetitionResult run(Map<Task, Long> lastStarts, long end)
+  private RepetitionResult run(Map<ClassTask, Long> lastStarts, long end)
       throws IOException, OptionException, InterruptedException {
     long start = now();
     try (Repetition repetition = new Repetition(lastStarts, end)) {
@@ -221,11 +221,11 @@ final class Repeater {
   }
 
   private void account(Repetition repetition, RepetitionResult result) {
-    Step step = result.step();
+    DeepStep step = result.step();
     ledgerOf(step).add(repetition, result);
     Set<String> done = new HashSet<>(result.finished());
     done.addAll(result.leftOut().keySet());
-    for (Task task : repetition.lastStarts.keySet()) {
+    for (ClassTask task : repetition.lastStarts.keySet()) {
       if (task.step == step) {
         task.hasRun |= task.waiting.stream().anyMatch(result::hasCovered);
         task.cutShort =
@@ -252,7 +252,7 @@ final class Repeater {
   }
 
   private void dropFromLaterSteps(String test, RepetitionResult.Miss miss) {
-    for (Step step : miss.barredSteps()) {
+    for (DeepStep step : miss.barredSteps()) {
       agenda.tasksOf(step).forEach(task -> task.waiting.remove(test));
       agenda.tasksOf(step).stream()
           .filter(task -> task.tests.contains(test))
@@ -273,7 +273,7 @@ final class Repeater {
         && !isStopped
         && ledgers.values().stream().noneMatch(StepLedger::hasChecked)) {
       long needed =
-          Stream.of(Step.values())
+          Stream.of(DeepStep.values())
               .flatMap(step -> agenda.tasksOf(step).stream())
               .mapToLong(task -> task.type.startMillis() + task.millis)
               .min()
@@ -308,7 +308,7 @@ final class Repeater {
     } catch (IOException e) {
       // The next line counts them.
     }
-    Step step = running.stepOf(logged);
+    DeepStep step = running.stepOf(logged);
     StepLedger ledger = ledgerOf(step);
     logged.retainAll(running.testsOf(step).keySet());
     latestStep = Math.max(latestStep, step.number);
@@ -317,7 +317,7 @@ final class Repeater {
             .formatted(
                 step.number < latestStep
                     ? "more"
-                    : "step " + step.number + " of " + Step.COUNT + ',',
+                    : "step " + step.number + " of " + DeepStep.COUNT + ',',
                 step.noun,
                 ledger.countDoneWith(logged),
                 Plural.of(ledger.countPlanned(), "test"),
@@ -359,7 +359,8 @@ final class Repeater {
     }
     return Stream.concat(
             Stream.ofNullable(
-                RowCoverage.of(all.rehearsals(), agenda, ledgerOf(Step.REHEARSALS), totalMillis)),
+                RowCoverage.of(
+                    all.rehearsals(), agenda, ledgerOf(DeepStep.REHEARSALS), totalMillis)),
             ledgers.values().stream().flatMap(ledger -> Stream.ofNullable(ledger.summary())))
         .toList();
   }

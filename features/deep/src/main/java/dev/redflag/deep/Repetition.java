@@ -56,18 +56,18 @@ final class Repetition implements AutoCloseable {
       };
 
   /** The first step, which decides the options. */
-  final Step step;
+  final DeepStep step;
 
   final OrdinaryRun origin;
 
   /** By task, the time after which its tests do not start. */
-  final Map<Task, Long> lastStarts;
+  final Map<ClassTask, Long> lastStarts;
 
   private final long graceMillis;
   final TestClass.Launch launch;
   final boolean isInPlace;
 
-  private final Map<Step, Map<String, Long>> tests = new EnumMap<>(Step.class);
+  private final Map<DeepStep, Map<String, Long>> tests = new EnumMap<>(DeepStep.class);
   private final SessionFolder session;
   private final long end;
   private volatile @Nullable Process process;
@@ -80,8 +80,8 @@ final class Repetition implements AutoCloseable {
    *     that follow rehearsals
    * @param deadline when the time of all steps ends
    */
-  Repetition(Map<Task, Long> lastStarts, long deadline) throws IOException, OptionException {
-    Task first = lastStarts.keySet().iterator().next();
+  Repetition(Map<ClassTask, Long> lastStarts, long deadline) throws IOException, OptionException {
+    ClassTask first = lastStarts.keySet().iterator().next();
     this.step = first.step;
     this.launch = first.type.launch;
     this.isInPlace = first.isInPlace;
@@ -114,16 +114,17 @@ final class Repetition implements AutoCloseable {
 
   private void writeOptions(long millis) throws IOException, OptionException {
     Map<Option, String> options = step.optionsFrom(origin.options);
-    if (steps().contains(Step.TWINS)) {
+    if (steps().contains(DeepStep.TWINS)) {
       options.put(Option.TWINS, "true");
     }
-    if (step == Step.SHARING) {
+    if (step == DeepStep.SHARING) {
       options.merge(
           Option.THREAD_SAFE,
           String.join(":", origin.holders.keySet()),
           (own, more) -> own + ':' + more);
-    } else if (step == Step.EXPLORATION) {
-      long longest = lastStarts.keySet().stream().mapToLong(Task::searchLimit).max().orElseThrow();
+    } else if (step == DeepStep.EXPLORATION) {
+      long longest =
+          lastStarts.keySet().stream().mapToLong(ClassTask::searchLimit).max().orElseThrow();
       int searches = lastStarts.keySet().iterator().next().searches;
       if (isInPlace) {
         options.put(Option.IN_PLACE, "true");
@@ -159,7 +160,7 @@ final class Repetition implements AutoCloseable {
                 launch.framework(),
                 classes.stream().map(type -> type.engine).distinct().toList(),
                 origin.selections.of(launch, classes.stream().map(type -> type.name).toList()),
-                step == Step.REHEARSALS ? testsOf(Step.TWINS).keySet() : Set.of(),
+                step == DeepStep.REHEARSALS ? testsOf(DeepStep.TWINS).keySet() : Set.of(),
                 jvm.properties(),
                 origin.changedFiles,
                 jvm.started(),
@@ -171,19 +172,19 @@ final class Repetition implements AutoCloseable {
   }
 
   /** Returns the steps of this JVM, in their order. */
-  List<Step> steps() {
+  List<DeepStep> steps() {
     return lastStarts.keySet().stream().map(task -> task.step).distinct().toList();
   }
 
   /** Returns the last step that runs one of these tests, or else the first step. */
-  Step stepOf(Collection<String> tests) {
+  DeepStep stepOf(Collection<String> tests) {
     return steps().stream()
         .filter(each -> !Collections.disjoint(testsOf(each).keySet(), tests))
         .reduce(step, (earlier, later) -> later);
   }
 
   /** Returns the tests of a step, each with the time after which it does not start. */
-  Map<String, Long> testsOf(Step one) {
+  Map<String, Long> testsOf(DeepStep one) {
     return tests.getOrDefault(one, Map.of());
   }
 

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsTestJvm whether some tests still wait, because a worker could not set them up
  */
 record RepetitionResult(
-    Step step,
+    DeepStep step,
     Run run,
     Set<String> finished,
     Map<String, Miss> leftOut,
@@ -96,10 +96,10 @@ record RepetitionResult(
     }
 
     /** Returns the steps that must not, or need not, repeat such a test again. */
-    List<Step> barredSteps() {
+    List<DeepStep> barredSteps() {
       return switch (this) {
-        case REFUSED, HUNG -> List.of(Step.values());
-        case NOT_TWINNED -> List.of(Step.SHARING);
+        case REFUSED, HUNG -> List.of(DeepStep.values());
+        case NOT_TWINNED -> List.of(DeepStep.SHARING);
         default -> List.of();
       };
     }
@@ -122,7 +122,7 @@ record RepetitionResult(
 
   private static RepetitionResult of(
       Repetition repetition,
-      Step step,
+      DeepStep step,
       List<TestLog.Line> lines,
       Run run,
       boolean hasEnded,
@@ -162,7 +162,7 @@ record RepetitionResult(
             miss ->
                 miss.getValue().isOfTwins()
                     && hasFinishedVariant(miss.getKey(), lines, twinsOf(run)));
-    if (step == Step.EXPLORATION && run.exploration() != null && hasEnded) {
+    if (step == DeepStep.EXPLORATION && run.exploration() != null && hasEnded) {
       Set<String> explored =
           run.exploration().tests().stream()
               .filter(ExploredTest::isExplored)
@@ -190,7 +190,7 @@ record RepetitionResult(
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse("");
-    Step reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
+    DeepStep reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
     Run kept = keptPartOf(run, repetition, reached, missed, hasNotStarted);
     boolean hasChecked = !passed.isEmpty() || hasChecked(step, kept);
     boolean hasStoppedAfterPass = passed.stream().anyMatch(test -> missed.get(test) == Miss.HUNG);
@@ -265,7 +265,7 @@ record RepetitionResult(
 
   /** Adds the tests that twins or rehearsals name, and returns the remarks on those that threw. */
   private static List<Remark> addRemarks(
-      OrdinaryRun origin, Step step, Run run, Map<String, Miss> missed) {
+      OrdinaryRun origin, DeepStep step, Run run, Map<String, Miss> missed) {
     Twinning twins = twinsOf(run);
     Map<Miss, List<Remark>> remarks = new EnumMap<>(Miss.class);
     if (twins != null && step.runsTwins()) {
@@ -307,7 +307,7 @@ record RepetitionResult(
     return sharing == null ? null : sharing.twins();
   }
 
-  private static boolean hasChecked(Step step, Run run) {
+  private static boolean hasChecked(DeepStep step, Run run) {
     Twinning twins = twinsOf(run);
     return switch (step) {
       case REHEARSALS -> run.rehearsals() != null && !run.rehearsals().methods().isEmpty();
@@ -322,15 +322,15 @@ record RepetitionResult(
   private static Run keptPartOf(
       Run run,
       Repetition repetition,
-      Step reached,
+      DeepStep reached,
       Map<String, Miss> missed,
       boolean hasNotStarted) {
-    Step step = repetition.step;
+    DeepStep step = repetition.step;
     List<Notice> notices = new ArrayList<>();
     for (Notice notice : run.notices()) {
       if (notice.kind() == Notice.Kind.INCOMPLETE) {
         notices.add(StepLedger.broken(reached, notice.text()));
-      } else if (notice.kind() == Notice.Kind.WARNING && step != Step.SHARING) {
+      } else if (notice.kind() == Notice.Kind.WARNING && step != DeepStep.SHARING) {
         notices.add(notice);
       }
     }
@@ -344,7 +344,7 @@ record RepetitionResult(
         run.tool(),
         run.findings(),
         Coverage.NONE.withSharing(
-            (sharing == null || step == Step.SHARING)
+            (sharing == null || step == DeepStep.SHARING)
                 ? null
                 : new Sharing(
                     0,
@@ -352,9 +352,9 @@ record RepetitionResult(
                     0,
                     sharing.classes(),
                     null,
-                    repetition.steps().contains(Step.TWINS) ? sharing.twins() : null)),
+                    repetition.steps().contains(DeepStep.TWINS) ? sharing.twins() : null)),
         notices,
-        step == Step.EXPLORATION
+        step == DeepStep.EXPLORATION
             ? keptPartOf(run.exploration(), repetition.isInPlace, missed)
             : null,
         run.rehearsals(),

@@ -24,7 +24,7 @@ final class RowCoverage {
   /** Returns the sentences, or null if rehearsals had no test. */
   static @Nullable String of(
       @Nullable Rehearsals done, Agenda agenda, StepLedger ledger, long totalMillis) {
-    List<Task> tasks = agenda.tasksOf(Step.REHEARSALS);
+    List<ClassTask> tasks = agenda.tasksOf(DeepStep.REHEARSALS);
     if (tasks.isEmpty()) {
       return null;
     }
@@ -34,10 +34,10 @@ final class RowCoverage {
     int tried = methods.size();
     // A rehearsal may name a method after another class, so the ordinary run's names count only
     // for the methods that no repeated class has called.
-    List<Task> remaining = agenda.fresh(Step.REHEARSALS, task -> true);
+    List<ClassTask> remaining = agenda.fresh(DeepStep.REHEARSALS, task -> true);
     Set<Object> unreached = new HashSet<>();
     remaining.forEach(task -> unreached.addAll(task.covers));
-    tasks.stream().filter(Task::isCovered).forEach(task -> unreached.removeAll(task.covers));
+    tasks.stream().filter(ClassTask::isCovered).forEach(task -> unreached.removeAll(task.covers));
     methods.addAll(unreached);
     int leftOut = countOfLeftOutTests(tasks, ledger, methods);
     long blind =
@@ -72,7 +72,8 @@ final class RowCoverage {
   }
 
   /** Counts the other writing methods of the tests that failed or were stopped in a repetition. */
-  private static int countOfLeftOutTests(List<Task> tasks, StepLedger ledger, Set<Object> counted) {
+  private static int countOfLeftOutTests(
+      List<ClassTask> tasks, StepLedger ledger, Set<Object> counted) {
     Set<String> names = new HashSet<>();
     counted.forEach(method -> names.add(withoutClass(method.toString())));
     return (int)
@@ -91,15 +92,15 @@ final class RowCoverage {
 
   /** Corrects the estimates by the time that the finished tasks have taken. */
   private static long minutesFor(
-      List<Task> tasks, List<Task> remaining, long usedMillis, long totalMillis) {
+      List<ClassTask> tasks, List<ClassTask> remaining, long usedMillis, long totalMillis) {
     long estimated = Agenda.millisOf(tasks.stream().filter(task -> task.hasRun).toList());
     double needed =
         usedMillis
             + Agenda.millisOf(remaining) * (estimated == 0 ? 1 : (double) usedMillis / estimated);
-    int weights = Stream.of(Step.values()).mapToInt(step -> step.weight).sum();
+    int weights = Stream.of(DeepStep.values()).mapToInt(step -> step.weight).sum();
     double share =
         Math.max(
-            (double) Step.REHEARSALS.weight / weights,
+            (double) DeepStep.REHEARSALS.weight / weights,
             Math.min(1, (double) usedMillis / totalMillis));
     return (long) Math.ceil(Math.max(totalMillis + 1.0, needed / share) / MINUTE);
   }

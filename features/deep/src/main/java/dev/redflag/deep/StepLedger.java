@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * What has become of each test of one step. Every count is of test methods, so the counts add up.
  */
 final class StepLedger {
-  private final Step step;
+  private final DeepStep step;
   private final Set<String> planned = new TreeSet<>();
   private final Set<String> finished = new HashSet<>();
   private final Map<String, RepetitionResult.Miss> missed = new TreeMap<>();
@@ -40,15 +40,15 @@ final class StepLedger {
   /** The time that the step's JVMs have taken. */
   long usedMillis;
 
-  StepLedger(Step step) {
+  StepLedger(DeepStep step) {
     this.step = step;
   }
 
-  static Notice broken(Step step, String cause) {
+  static Notice broken(DeepStep step, String cause) {
     return new Notice(Notice.Kind.INCOMPLETE, "the step " + step.noun + " broke: " + cause);
   }
 
-  void plan(List<Task> tasks) {
+  void plan(List<ClassTask> tasks) {
     tasks.forEach(task -> planned.addAll(task.waiting));
   }
 
@@ -134,7 +134,7 @@ final class StepLedger {
    */
   @Nullable Notice fault() {
     TestSuite suite = failedSuite;
-    if (step == Step.SHARING) {
+    if (step == DeepStep.SHARING) {
       return null;
     } else if (finished.isEmpty() && !firstFault.isEmpty()) {
       return broken(step, "no test finished. " + firstFault);

@@ -19,11 +19,12 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
   private static final double SEARCH_PART = 0.75;
 
   /** Returns the plan of a step that leaves the later steps their shares. */
-  static TimePlan sharing(Agenda agenda, Step step, Predicate<Task> scope, long now, long end) {
+  static TimePlan sharing(
+      Agenda agenda, DeepStep step, Predicate<ClassTask> scope, long now, long end) {
     long freshEnd = end - agenda.reservedAfter(step, scope, end - now);
     long spareEnd = end - agenda.neededAfter(step, scope);
     List<Batch> batches = agenda.batches(step, scope, freshEnd - now);
-    if (step != Step.REHEARSALS) {
+    if (step != DeepStep.REHEARSALS) {
       return new TimePlan(batches, freshEnd, spareEnd, end);
     }
     long left = leftAfter(batches, now, freshEnd, end);
@@ -31,13 +32,14 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
         agenda.withFollowers(batches, scope, left),
         freshEnd,
         spareEnd,
-        end - agenda.reservedAfter(Step.TWINS, scope, left));
+        end - agenda.reservedAfter(DeepStep.TWINS, scope, left));
   }
 
   /** Returns the plan of a step that may use all the time, because no later step could. */
-  static TimePlan alone(Agenda agenda, Step step, Predicate<Task> scope, long now, long end) {
+  static TimePlan alone(
+      Agenda agenda, DeepStep step, Predicate<ClassTask> scope, long now, long end) {
     List<Batch> batches = agenda.batches(step, scope, end - now);
-    if (step == Step.REHEARSALS) {
+    if (step == DeepStep.REHEARSALS) {
       batches = agenda.withFollowers(batches, scope, leftAfter(batches, now, end, end));
     }
     return new TimePlan(batches, end, end, end);
@@ -54,7 +56,7 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
   /**
    * Returns the tasks of a batch's next JVM, each with the time after which its tests do not start.
    */
-  Map<Task, Long> lastStarts(int batch, long now) {
+  Map<ClassTask, Long> lastStarts(int batch, long now) {
     long later = millisOf(batches.subList(batch + 1, batches.size()));
     return batches.get(batch).lastStarts(now, freshEnd, spareEnd, twinsEnd, later);
   }
@@ -65,9 +67,9 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
    *
    * @return by task, the time for each invocation of its test
    */
-  static Map<Task, Long> longerSearches(List<Task> cutShort, long millis) {
+  static Map<ClassTask, Long> longerSearches(List<ClassTask> cutShort, long millis) {
     for (int count = cutShort.size(); count > 0; count--) {
-      List<Task> some = cutShort.subList(0, count);
+      List<ClassTask> some = cutShort.subList(0, count);
       // Each test runs once in a test JVM, and then in a worker.
       long starts =
           some.stream()
@@ -77,7 +79,7 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
           (long) (SEARCH_PART * (millis - starts))
               / some.stream().mapToInt(task -> task.cutShort).sum();
       if (some.stream().allMatch(task -> each >= task.shortestSearch())) {
-        Map<Task, Long> times = new LinkedHashMap<>();
+        Map<ClassTask, Long> times = new LinkedHashMap<>();
         some.forEach(task -> times.put(task, each));
         return times;
       }

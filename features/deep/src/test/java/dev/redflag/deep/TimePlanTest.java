@@ -16,34 +16,34 @@ class TimePlanTest {
   private final Agenda agenda = new Agenda();
 
   /** Adds a class with one test that covers something new in this step. */
-  private Task add(Step step, String name, long millis) {
+  private ClassTask add(DeepStep step, String name, long millis) {
     TestClass type = new TestClass(name, LAUNCH, "junit-jupiter");
     String test = name + "#a";
     type.tests.put(test, millis);
     type.marks.add(name.hashCode());
     type.writers.put(test, Set.of(name));
     type.concurrent.put(test, Set.of(name.hashCode()));
-    List<Task> tasks = Task.of(step, type, Set.of());
+    List<ClassTask> tasks = ClassTask.of(step, type, Set.of());
     agenda.add(tasks);
     return tasks.get(0);
   }
 
   @Test
   void theWeightsDivideATimeThatIsTooShort() {
-    Task rehearsal = add(Step.REHEARSALS, "A", 60 * MINUTE);
-    add(Step.TWINS, "B", 60 * MINUTE);
+    ClassTask rehearsal = add(DeepStep.REHEARSALS, "A", 60 * MINUTE);
+    add(DeepStep.TWINS, "B", 60 * MINUTE);
 
-    TimePlan plan = TimePlan.sharing(agenda, Step.REHEARSALS, task -> true, 0, 8 * MINUTE);
+    TimePlan plan = TimePlan.sharing(agenda, DeepStep.REHEARSALS, task -> true, 0, 8 * MINUTE);
 
     assertThat(plan.lastStarts(0, 0)).isEqualTo(Map.of(rehearsal, 6 * MINUTE));
   }
 
   @Test
   void aLaterStepKeepsNoMoreThanItNeeds() {
-    add(Step.REHEARSALS, "A", 60 * MINUTE);
-    Task twins = add(Step.TWINS, "B", 1_000);
+    add(DeepStep.REHEARSALS, "A", 60 * MINUTE);
+    ClassTask twins = add(DeepStep.TWINS, "B", 1_000);
 
-    TimePlan plan = TimePlan.sharing(agenda, Step.REHEARSALS, task -> true, 0, 8 * MINUTE);
+    TimePlan plan = TimePlan.sharing(agenda, DeepStep.REHEARSALS, task -> true, 0, 8 * MINUTE);
 
     assertThat(plan.freshEnd())
         .isEqualTo(8 * MINUTE - Agenda.MARGIN * Agenda.millisOf(List.of(twins)));
@@ -51,10 +51,10 @@ class TimePlanTest {
 
   @Test
   void aStepOnItsOwnGetsAllTheTimeButNoJvmThatCouldNotStart() {
-    Task rehearsal = add(Step.REHEARSALS, "A", 60 * MINUTE);
-    add(Step.TWINS, "B", 60 * MINUTE);
+    ClassTask rehearsal = add(DeepStep.REHEARSALS, "A", 60 * MINUTE);
+    add(DeepStep.TWINS, "B", 60 * MINUTE);
 
-    TimePlan plan = TimePlan.alone(agenda, Step.REHEARSALS, task -> true, 0, 8 * MINUTE);
+    TimePlan plan = TimePlan.alone(agenda, DeepStep.REHEARSALS, task -> true, 0, 8 * MINUTE);
 
     assertThat(plan.lastStarts(0, 0)).isEqualTo(Map.of(rehearsal, 8 * MINUTE));
     assertThat(plan.lastStarts(0, 8 * MINUTE - 1)).isEmpty();
@@ -62,11 +62,11 @@ class TimePlanTest {
 
   @Test
   void longerSearchesDivideTheTimeByInvocationsAndStayWithinIt() {
-    Task plain = add(Step.EXPLORATION, "A", 0);
-    Task parameterized = add(Step.EXPLORATION, "B", 0);
+    ClassTask plain = add(DeepStep.EXPLORATION, "A", 0);
+    ClassTask parameterized = add(DeepStep.EXPLORATION, "B", 0);
     plain.cutShort = 1;
     parameterized.cutShort = 2;
-    List<Task> both = List.of(plain, parameterized);
+    List<ClassTask> both = List.of(plain, parameterized);
 
     assertThat(TimePlan.longerSearches(both, 408_000))
         .isEqualTo(Map.of(plain, 100_000L, parameterized, 100_000L));

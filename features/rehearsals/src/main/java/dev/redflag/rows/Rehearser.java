@@ -10,7 +10,7 @@ import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.rows.call.DatabaseReach;
 import dev.redflag.rows.call.ServiceCall;
-import dev.redflag.rows.instrument.CallWeaver;
+import dev.redflag.rows.instrument.ServiceCallWeaver;
 import dev.redflag.rows.jdbc.Rehearsal;
 import dev.redflag.runtime.mode.rows.RowEvents;
 import dev.redflag.runtime.mode.twins.TwinSites;
@@ -235,7 +235,7 @@ final class Rehearser implements RowEvents, Rehearsing {
             frames ->
                 frames
                     .map(StackWalker.StackFrame::getClassName)
-                    .takeWhile(name -> !CallWeaver.invokesHandlers(name))
+                    .takeWhile(name -> !ServiceCallWeaver.invokesHandlers(name))
                     .anyMatch(roles::isMain));
   }
 

@@ -9,9 +9,9 @@ import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.pipeline.ReceivedClass;
-import dev.redflag.rows.instrument.CallWeaver;
 import dev.redflag.rows.instrument.JdbcWeaver;
 import dev.redflag.rows.instrument.MemoryWeaver;
+import dev.redflag.rows.instrument.ServiceCallWeaver;
 import dev.redflag.rows.jdbc.DatabaseHosts;
 import dev.redflag.rows.jdbc.JdbcGate;
 import dev.redflag.runtime.mode.twins.TwinSites;
@@ -96,8 +96,8 @@ public final class RowMode implements Feature {
   public void requestHooks(Definition definition, ReceivedClass received) {
     String name = definition.className();
     stacks.onClassLoad(received.reader.getInterfaces());
-    if (CallWeaver.invokesHandlers(name)) {
-      CallWeaver.weaveInvoker(name, received);
+    if (ServiceCallWeaver.invokesHandlers(name)) {
+      ServiceCallWeaver.weaveInvoker(name, received);
     } else if (MemoryWeaver.fillsCaches(name)) {
       MemoryWeaver.weaveLibrary(name, received);
     } else if (roles.isMain(name) || roles.isTest(name)) {
@@ -122,7 +122,7 @@ public final class RowMode implements Feature {
       threadLocalOwners.add(name);
     }
     if (roles.isTest(name)) {
-      for (String method : CallWeaver.weaveTest(received)) {
+      for (String method : ServiceCallWeaver.weaveTest(received)) {
         RunNotices.add(
             Notice.Kind.WARNING,
             "the calls in " + name + '.' + method + " are not rehearsed, because it is too large.");
@@ -142,7 +142,7 @@ public final class RowMode implements Feature {
     if (jdbcClasses.contains(className)) {
       stacks.onUninstrumented(className);
     } else if (roles.isTest(className)
-        || CallWeaver.invokesHandlers(className)
+        || ServiceCallWeaver.invokesHandlers(className)
         || MemoryWeaver.fillsCaches(className)) {
       Faults.caught("the instrumentation of ", className, error);
     }

@@ -5,7 +5,7 @@ import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.rows.call.ServiceCall;
-import dev.redflag.rows.instrument.CallWeaver;
+import dev.redflag.rows.instrument.ServiceCallWeaver;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.work.RunningTests;
 import dev.redflag.twins.shared.CodeRoles;
@@ -107,7 +107,7 @@ final class UncomparedWriters {
       StackWalker.StackFrame frame = each.next();
       String type = frame.getClassName();
       isInCommit |= frame.getMethodName().equals("commit");
-      if (!entry.isEmpty() && (roles.isTest(type) || CallWeaver.invokesHandlers(type))) {
+      if (!entry.isEmpty() && (roles.isTest(type) || ServiceCallWeaver.invokesHandlers(type))) {
         break;
       } else if (roles.isMain(type) || type.contains("$$") || GeneratedNames.isGenerated(type)) {
         if (frame.getMethodName().equals("<clinit>")) {

@@ -31,7 +31,7 @@ class AdviceCoverageTest {
           "features/explore/src/main/java/dev/redflag/explore/story/HangText.java",
           "features/explore/src/main/java/dev/redflag/explore/story/Lateness.java",
           "features/explore/src/main/java/dev/redflag/explore/story/StaleText.java",
-          "features/rehearsals/src/main/java/dev/redflag/rows/jdbc/Races.java");
+          "features/rehearsals/src/main/java/dev/redflag/rows/jdbc/RowRaces.java");
 
   private static final Pattern ADVISING =
       Pattern.compile("String (fix|advice|change)\\w*\\(|\"Fix: \"");

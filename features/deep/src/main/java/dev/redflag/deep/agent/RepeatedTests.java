@@ -52,7 +52,7 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
   private boolean supervise(Thread main) {
     Optional<ProcessHandle> parent = ProcessHandle.current().parent();
     long shutdownMillis = 0;
-    Watchdog watchdog = new Watchdog();
+    TestWatchdog watchdog = new TestWatchdog();
     while (System.currentTimeMillis() < launch.end()
         && shutdownMillis < SHUTDOWN_IN_PLACE_MILLIS
         && parent.map(ProcessHandle::isAlive).orElse(true)
@@ -73,7 +73,7 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
     return true;
   }
 
-  private boolean isStuck(Watchdog watchdog, Thread main) {
+  private boolean isStuck(TestWatchdog watchdog, Thread main) {
     TestWatch.Phase phase = watch.phase();
     TestStacks threads = TestStacks.sample(main);
     return watchdog.isOverdue(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class WatchdogTest {
-  private final Watchdog watchdog = new Watchdog();
+  private final TestWatchdog watchdog = new TestWatchdog();
 
   @Test
   void aTestMayWaitAtOneLineForItsPatience() {

@@ -3,7 +3,7 @@ package dev.redflag.explore.search;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Trace;
@@ -38,7 +38,7 @@ public record FileReplay(Subject subject, ScheduleFile file) {
    */
   public Result run(boolean mayRunTwice, boolean reportsRaces, long limitMillis) {
     long start = System.nanoTime();
-    List<Step> steps = Plan.stepsOf(file);
+    List<Decision> steps = Plan.stepsOf(file);
     Plan plan = Plan.of(subject, file).reportingRaces(reportsRaces);
 
     Replay replay = replayOf(steps);
@@ -79,7 +79,7 @@ public record FileReplay(Subject subject, ScheduleFile file) {
     return new Result(test, null, null, text);
   }
 
-  private Replay replayOf(List<Step> steps) {
+  private Replay replayOf(List<Decision> steps) {
     Replay replay = new Replay(steps, file.rules().equals(ScheduleFile.VERSION_1));
     replay.reading(file.stale());
     return replay;
@@ -91,15 +91,15 @@ public record FileReplay(Subject subject, ScheduleFile file) {
   private List<Integer> decisiveSteps(Trace trace) {
     boolean same =
         trace.steps().stream()
-            .map(Step::thread)
+            .map(Decision::thread)
             .toList()
             .equals(file.steps().stream().map(ScheduleFile.Entry::thread).toList());
     return (same && !file.decisive().isEmpty()) ? file.decisive() : Story.fewPreemptions(trace);
   }
 
   private static String describe(Replay.Difference difference, int length, Outcome outcome) {
-    Step expected = difference.expected();
-    Step actual = difference.actual();
+    Decision expected = difference.expected();
+    Decision actual = difference.actual();
     return "the replay differs at step "
         + (difference.index() + 1)
         + " of "
@@ -113,7 +113,7 @@ public record FileReplay(Subject subject, ScheduleFile file) {
         + ". If the code has changed, explore it again without the option replay.";
   }
 
-  private static String describe(Step step) {
+  private static String describe(Decision step) {
     String location = step.location();
     return Story.action(step) + (location.isEmpty() ? "" : " at " + location);
   }

@@ -2,10 +2,10 @@ package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.explore.runtime.hook.ConstantHashes;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Dice;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.Points;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Settings;
 import dev.redflag.explore.runtime.schedule.Trace;
@@ -173,7 +173,7 @@ record Plan(
         trace.staleChoices());
   }
 
-  private static ScheduleFile.Entry entryOf(Step step) {
+  private static ScheduleFile.Entry entryOf(Decision step) {
     boolean inCall = step.call() != Point.NONE;
     return new ScheduleFile.Entry(
         step.thread(),
@@ -183,11 +183,11 @@ record Plan(
         inCall && step.entersCall());
   }
 
-  static List<Step> stepsOf(ScheduleFile file) {
+  static List<Decision> stepsOf(ScheduleFile file) {
     return file.steps().stream()
         .map(
             entry ->
-                new Step(
+                new Decision(
                     entry.thread(),
                     entry.operation(),
                     Points.of(entry.point()),

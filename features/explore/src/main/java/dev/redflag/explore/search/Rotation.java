@@ -1,9 +1,9 @@
 package dev.redflag.explore.search;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Dice;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.Points;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.schedule.Roster;
 import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.explore.runtime.strategy.PartialOrderSampling;
@@ -163,7 +163,7 @@ final class Rotation {
       Set<Place> shared = new HashSet<>();
       Map<Place, Map<String, Integer>> visitors = new LinkedHashMap<>();
       for (int i = 0; i < trace.steps().size(); i++) {
-        Step step = trace.steps().get(i);
+        Decision step = trace.steps().get(i);
         lengths.merge(step.thread(), 1, Integer::sum);
         if (step.operation() != Operation.START && step.operation() != Operation.END) {
           Place place = new Place(step.point(), step.call());

@@ -1,6 +1,6 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Roster;
 import dev.redflag.explore.runtime.schedule.StaleRead;
@@ -139,7 +139,7 @@ final class Shrinker {
     List<Turn> turns = turnsOf(trace, Set.of());
     int preempted = -1;
     String running = "";
-    for (Step earlier : trace.steps().subList(0, step)) {
+    for (Decision earlier : trace.steps().subList(0, step)) {
       if (earlier.operation() != Operation.NOTIFIED && !earlier.thread().equals(running)) {
         running = earlier.thread();
         preempted++;
@@ -186,10 +186,10 @@ final class Shrinker {
     return anyPassed ? startOf(fails - 1, trace.steps()) : -1;
   }
 
-  private static int startOf(int turn, List<Step> steps) {
+  private static int startOf(int turn, List<Decision> steps) {
     String running = "";
     for (int i = 0, turns = 0; i < steps.size(); i++) {
-      Step step = steps.get(i);
+      Decision step = steps.get(i);
       if (step.operation() != Operation.NOTIFIED && !step.thread().equals(running)) {
         running = step.thread();
         if (turns++ == turn) {
@@ -224,7 +224,7 @@ final class Shrinker {
    */
   Set<String> harmfulRaces(Outcome failed, Set<String> racy, String failingThread) {
     Set<String> harmful = new HashSet<>();
-    List<Step> steps = failed.trace().steps();
+    List<Decision> steps = failed.trace().steps();
     List<Turn> turns = turnsOf(failed.trace(), Set.of());
     for (String trigger : racy) {
       List<Turn> later = turnsOf(failed.trace(), Set.of(trigger));
@@ -238,7 +238,7 @@ final class Shrinker {
         harmful.add(stale.cause().read().point().trigger);
       }
     }
-    Step last = steps.isEmpty() ? null : steps.get(steps.size() - 1);
+    Decision last = steps.isEmpty() ? null : steps.get(steps.size() - 1);
     if (harmful.isEmpty() && last != null && last.thread().equals(failingThread)) {
       if (last.operation() == Operation.READ && racy.contains(last.point().trigger)) {
         harmful.add(last.point().trigger);
@@ -262,7 +262,7 @@ final class Shrinker {
     Map<String, Integer> taken = new HashMap<>(Map.of(Roster.ROOT, 1));
     Map<String, Integer> preempted = new HashMap<>();
     for (int i = 0; i < trace.steps().size(); i++) {
-      Step step = trace.steps().get(i);
+      Decision step = trace.steps().get(i);
       if (step.operation() == Operation.NOTIFIED) {
         continue;
       }
@@ -293,7 +293,7 @@ final class Shrinker {
     int next = 0;
     for (Trace.EarlyWakeUp wakeUp : trace.earlyWakeUps()) {
       for (; next < wakeUp.step(); next++) {
-        Step step = trace.steps().get(next);
+        Decision step = trace.steps().get(next);
         taken.merge(step.thread(), step.operation() == Operation.NOTIFIED ? 0 : 1, Integer::sum);
       }
       String thread = trace.steps().get(next).thread();
@@ -305,7 +305,7 @@ final class Shrinker {
   private static List<String> notifiedIn(Trace trace) {
     return trace.steps().stream()
         .filter(step -> step.operation() == Operation.NOTIFIED)
-        .map(Step::thread)
+        .map(Decision::thread)
         .toList();
   }
 }

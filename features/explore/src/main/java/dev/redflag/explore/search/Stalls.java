@@ -1,7 +1,7 @@
 package dev.redflag.explore.search;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Dice;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.explore.runtime.strategy.Stalling.Moment;
 import dev.redflag.runtime.mode.replay.Operation;
@@ -96,12 +96,12 @@ final class Stalls {
    * among them the wake-ups, which delay all that the thread does next.
    */
   void survey(Trace trace) {
-    Map<Step, Integer> totals = new HashMap<>();
+    Map<Decision, Integer> totals = new HashMap<>();
     trace.steps().forEach(step -> totals.merge(step, 1, Integer::sum));
-    Map<Step, Integer> seen = new HashMap<>();
+    Map<Decision, Integer> seen = new HashMap<>();
     SortedMap<Double, Moment> ranked = new TreeMap<>();
     for (int i = 0; i < trace.steps().size(); i++) {
-      Step step = trace.steps().get(i);
+      Decision step = trace.steps().get(i);
       int occurrence = seen.merge(step, 1, Integer::sum) - 1;
       boolean wakes = step.operation() == Operation.START || step.operation() == Operation.RESUME;
       boolean sampled = occurrence < OCCURRENCES || occurrence == totals.getOrDefault(step, 0) - 1;

@@ -2,7 +2,7 @@ package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.explore.runtime.hook.ConstantHashes;
-import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Roster;
@@ -162,7 +162,7 @@ final class Verifier {
    * clearer, and its replay does not depend on the state of a library.
    */
   private Run coarsen(Run fine, Diagnosis diagnosis) {
-    List<Step> steps = fine.outcome.trace().steps();
+    List<Decision> steps = fine.outcome.trace().steps();
     boolean inLibrary = steps.stream().anyMatch(step -> step.isAtPoint() && !step.isDecisive());
     Plan coarse = fine.plan.coarse();
     long end = millis() + COARSE_MILLIS;

@@ -1,7 +1,7 @@
 package dev.redflag.explore.story;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.runtime.mode.replay.Operation;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class Episodes {
    * @param end the index after the last step
    * @param preempts whether the previous thread could have continued
    */
-  record Episode(Step step, int first, int end, boolean preempts, @Nullable Object target) {
+  record Episode(Decision step, int first, int end, boolean preempts, @Nullable Object target) {
     String thread() {
       return step.thread();
     }
@@ -37,7 +37,7 @@ final class Episodes {
    * Returns the episodes. A turn without project code has one, and any other turn only those in it.
    */
   static List<Episode> of(Trace trace) {
-    List<Step> steps = trace.steps();
+    List<Decision> steps = trace.steps();
     List<Episode> episodes = new ArrayList<>();
     for (int first = 0, end; first < steps.size(); first = end) {
       end = first + 1;
@@ -55,10 +55,10 @@ final class Episodes {
   }
 
   private static List<Episode> ofTurn(Trace trace, int turnStart, int turnEnd) {
-    List<Step> steps = trace.steps();
+    List<Decision> steps = trace.steps();
     List<Episode> turn = new ArrayList<>();
     for (int first = turnStart, end; first < turnEnd; first = end) {
-      Step step = steps.get(first);
+      Decision step = steps.get(first);
       end = first + 1;
       while (end < turnEnd && continues(step, steps.get(end))) {
         end++;
@@ -71,7 +71,7 @@ final class Episodes {
     return turn;
   }
 
-  private static boolean continues(Step first, Step later) {
+  private static boolean continues(Decision first, Decision later) {
     return later.site().location.equals(first.site().location)
         && later.site().subject.equals(first.site().subject)
         && !later.isDecisive()

@@ -3,7 +3,7 @@ package dev.redflag.explore.story;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.Failure.Need;
-import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Trace;
@@ -83,10 +83,10 @@ public final class Failures {
   /** Returns a sentence that says where the last threads of an abandoned schedule were. */
   public static String describeUnfinished(String subject, Outcome outcome) {
     ThreadNames names = new ThreadNames(outcome.threads());
-    List<Step> steps = outcome.trace().steps();
+    List<Decision> steps = outcome.trace().steps();
     Map<String, String> places = new LinkedHashMap<>();
     for (int i = steps.size() - 1; i >= 0 && places.size() < MAX_THREADS; i--) {
-      Step step = steps.get(i);
+      Decision step = steps.get(i);
       places.computeIfAbsent(
           step.thread(), id -> names.quoted(id) + FailureText.at(step.location()));
     }

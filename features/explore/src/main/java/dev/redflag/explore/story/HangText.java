@@ -4,9 +4,9 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.LockSites;
 import dev.redflag.explore.runtime.model.Point;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.schedule.Carriers;
 import dev.redflag.explore.runtime.schedule.Ending;
@@ -122,7 +122,7 @@ final class HangText {
     return (isEndless(hang) ? "endless" : cause.name()) + places;
   }
 
-  private static String loopOf(Step step) {
+  private static String loopOf(Decision step) {
     String location = step.location();
     return NormalizedNames.className(Frames.className(location)).replaceFirst("\\$.*", "");
   }

@@ -1,8 +1,8 @@
 package dev.redflag.explore.story;
 
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.schedule.Roster;
 import dev.redflag.explore.runtime.schedule.Trace;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param stalled the step that the thread has not taken in time
  * @param millis the virtual time that has passed while it could have taken that step
  */
-public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
+public record Lateness(Decision stalled, long millis, EarlyWakeUp last) {
   /** Returns the longest stall of a schedule, if it has one. */
   public static @Nullable Lateness of(Trace trace) {
     Map<String, Long> nanos = new HashMap<>();
     Lateness longest = null;
     for (EarlyWakeUp early : trace.earlyWakeUps()) {
-      Step stalled = early.stalled();
+      Decision stalled = early.stalled();
       if (stalled != null && early.nanos() > 0) {
         long total = nanos.merge(stalled.thread(), early.nanos(), Long::sum);
         long millis = Math.max(1, Wait.roundToMillis(total));
@@ -44,7 +44,7 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
 
   /** Returns the sentences that state the margin, the wait that has ended too soon, and the fix. */
   List<String> explain(Trace trace, ThreadNames names) {
-    Step woken = trace.steps().get(last.step());
+    Decision woken = trace.steps().get(last.step());
     String wait = (woken.call() == Point.NONE ? woken.point() : woken.call()).subject;
     String where = (wait.isEmpty() ? "" : " in " + wait) + FailureText.at(woken.location());
     String meanwhile =
@@ -64,7 +64,7 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
 
   /** Returns true if the thread stalls between a read and a write, and another writes meanwhile. */
   private boolean splitsAnUpdate(Trace trace) {
-    List<Step> steps = trace.steps();
+    List<Decision> steps = trace.steps();
     int check = last.step() - 1;
     while (check >= 0 && !steps.get(check).thread().equals(stalled.thread())) {
       check--;
@@ -81,7 +81,7 @@ public record Lateness(Step stalled, long millis, EarlyWakeUp last) {
     return false;
   }
 
-  private String fix(Step woken, String wait) {
+  private String fix(Decision woken, String wait) {
     if (stalled.thread().equals(Roster.ROOT) && !woken.thread().equals(Roster.ROOT)) {
       return "do not rely on being faster than this delay. Make it a minute or more, or let the"
           + " caller end it, with a latch or a clock of its own";

@@ -2,8 +2,8 @@ package dev.redflag.explore.story;
 
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.explore.runtime.memory.Access;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.StaleRead;
@@ -200,7 +200,7 @@ public final class Story {
     List<Result.Step> steps = new ArrayList<>();
     for (int i = shown.nextSetBit(0), gap = 0; i >= 0; gap = i + 1, i = shown.nextSetBit(gap)) {
       Episode episode = episodes.get(i);
-      List<Step> inner =
+      List<Decision> inner =
           trace.steps().subList(episode.first(), episode.end()).stream()
               .filter(
                   other ->
@@ -256,12 +256,12 @@ public final class Story {
     return lines;
   }
 
-  private static String libraryLocation(Step step) {
+  private static String libraryLocation(Decision step) {
     boolean known = step.operation() != Operation.END && step.point().location.length() > 2;
     return known ? step.point().location : "";
   }
 
-  private static List<String> linesOf(List<Step> inner) {
+  private static List<String> linesOf(List<Decision> inner) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < inner.size(); i++) {
       if (i < LIBRARY_LINES / 2 || i >= inner.size() - LIBRARY_LINES / 2) {
@@ -277,7 +277,7 @@ public final class Story {
   }
 
   /** Returns what a thread does in a step, as a phrase that follows its innermost project frame. */
-  public static String action(Step step) {
+  public static String action(Decision step) {
     if (step.call() == Point.NONE || step.isInProject()) {
       return operationOf(step);
     }
@@ -295,7 +295,7 @@ public final class Story {
     return field.substring(field.lastIndexOf('.', field.lastIndexOf('.') - 1) + 1);
   }
 
-  private static String operationOf(Step step) {
+  private static String operationOf(Decision step) {
     String subject = step.point().subject;
     String variable = subject.endsWith("[]") ? "an element of " + subject : withoutPackage(subject);
     return switch (step.operation()) {

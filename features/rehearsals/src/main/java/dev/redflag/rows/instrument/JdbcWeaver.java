@@ -154,12 +154,12 @@ public final class JdbcWeaver {
     code.loadArgArray();
     out.visitMethodInsn(
         Opcodes.INVOKESTATIC,
-        CallWeaver.HOOK,
+        ServiceCallWeaver.HOOK,
         "intercept",
         "(Ljava/lang/Object;Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/Object;",
         false);
     code.dup();
-    out.visitFieldInsn(Opcodes.GETSTATIC, CallWeaver.HOOK, "PROCEED", "Ljava/lang/Object;");
+    out.visitFieldInsn(Opcodes.GETSTATIC, ServiceCallWeaver.HOOK, "PROCEED", "Ljava/lang/Object;");
     out.visitJumpInsn(Opcodes.IF_ACMPEQ, proceed); // result, result, PROCEED
     code.unbox(code.getReturnType());
     code.returnValue();

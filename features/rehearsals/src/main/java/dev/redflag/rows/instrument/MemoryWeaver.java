@@ -260,6 +260,6 @@ public final class MemoryWeaver {
   }
 
   private static AbstractInsnNode hook(String name, String descriptor) {
-    return new MethodInsnNode(Opcodes.INVOKESTATIC, CallWeaver.HOOK, name, descriptor);
+    return new MethodInsnNode(Opcodes.INVOKESTATIC, ServiceCallWeaver.HOOK, name, descriptor);
   }
 }

@@ -52,7 +52,7 @@ final class Caller {
   final Set<String> conditions = new HashSet<>();
 
   /** The queries since the call's last commit of a write. */
-  final List<Command> queries = new ArrayList<>();
+  final List<SqlCommand> queries = new ArrayList<>();
 
   int loggedSteps;
   volatile CallOutcome outcome = CallOutcome.UNFINISHED;

@@ -206,7 +206,7 @@ record Difference(
     String shown =
         values.stream()
             .limit(SHOWN_VALUES)
-            .map(value -> isNumeric ? value : "'" + Command.shorten(value, 60) + "'")
+            .map(value -> isNumeric ? value : "'" + SqlCommand.shorten(value, 60) + "'")
             .collect(Collectors.joining(" and "));
     return values.isEmpty()
         ? "it unchanged"

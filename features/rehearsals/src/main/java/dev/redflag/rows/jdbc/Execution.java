@@ -62,7 +62,7 @@ public final class Execution {
   record Logged(RowRace.Step step, @Nullable Reach query) {}
 
   /** A query of the first call before its pause. */
-  record Check(Command command, Reach reach) {}
+  record Check(SqlCommand command, Reach reach) {}
 
   static final String INSIDE_WRITES =
       "it reads after a write of the same transaction, where two calls on one connection cannot overlap";
@@ -76,7 +76,7 @@ public final class Execution {
   final Caller second;
   final List<Logged> log = new ArrayList<>();
 
-  final Evidence evidence = new Evidence();
+  final RowEvidence evidence = new RowEvidence();
   final List<Check> checks = new ArrayList<>();
 
   /** What one call alone has done to the tables, and what both have done. */
@@ -89,7 +89,7 @@ public final class Execution {
 
   private final Subject subject;
 
-  private final Map<Object, Command.Answer> answers = new ConcurrentHashMap<>();
+  private final Map<Object, SqlCommand.Answer> answers = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Boolean> lastCommit = CompletableFuture.completedFuture(true);
   private boolean isBesideNewRows;
 
@@ -288,7 +288,7 @@ public final class Execution {
    *
    * @return the answer to use, if a query must not see the other call's uncommitted writes
    */
-  Command.@Nullable Answer enter(Transaction transaction, Command command, boolean locks)
+  SqlCommand.@Nullable Answer enter(Transaction transaction, SqlCommand command, boolean locks)
       throws SQLException {
     Caller caller = transaction.caller;
     Caller other = otherThan(caller);
@@ -328,8 +328,8 @@ public final class Execution {
   }
 
   private void prepareAnswers() {
-    for (Command query : first.queries) {
-      SqlSupplier<Command.Answer> again = query.again();
+    for (SqlCommand query : first.queries) {
+      SqlSupplier<SqlCommand.Answer> again = query.again();
       try {
         if (again != null && !query.sql().locks()) {
           answers.put(query.key(), again.get());
@@ -349,7 +349,8 @@ public final class Execution {
   }
 
   /** Checks that a statement would run alike on a second connection. */
-  void beforeStatement(Transaction transaction, Command command, Reach reach) throws SQLException {
+  void beforeStatement(Transaction transaction, SqlCommand command, Reach reach)
+      throws SQLException {
     Caller caller = transaction.caller;
     if (reach.locks()) {
       caller.conditions.add(HeldLocks.conditionOf(transaction.database, command));
@@ -370,7 +371,7 @@ public final class Execution {
    * @param count the number of rows that it has written or locked; negative if that is unknown
    * @param locks whether it holds a lock now
    */
-  void onResult(Transaction transaction, Command command, Reach reach, long count, boolean locks)
+  void onResult(Transaction transaction, SqlCommand command, Reach reach, long count, boolean locks)
       throws SQLException {
     Caller caller = transaction.caller;
     Sql sql = command.sql();
@@ -396,7 +397,7 @@ public final class Execution {
   }
 
   /** Notes the results that a statement has handed to the program. */
-  void onAnswer(Caller caller, Command.Answer answer, LentDatabase database) {
+  void onAnswer(Caller caller, SqlCommand.Answer answer, LentDatabase database) {
     if (database.dialect == Dialect.SQLITE
         && caller.equals(first)
         && answer.result() instanceof ResultSet cursor) {
@@ -429,7 +430,7 @@ public final class Execution {
     }
   }
 
-  private void addStep(Caller caller, Command command, @Nullable Reach query) {
+  private void addStep(Caller caller, SqlCommand command, @Nullable Reach query) {
     if (hasRoomFor(caller)) {
       addStep(caller, command.text(subject.showsValues()), query);
     }

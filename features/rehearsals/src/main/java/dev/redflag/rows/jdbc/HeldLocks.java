@@ -26,11 +26,11 @@ final class HeldLocks {
   }
 
   /** Returns a value that is equal for two statements of which one would wait for the other. */
-  static String conditionOf(LentDatabase database, Command command) {
+  static String conditionOf(LentDatabase database, SqlCommand command) {
     return database.dialect == Dialect.SQLITE ? WHOLE_DATABASE : command.condition();
   }
 
-  void add(Command command, Reach reach) {
+  void add(SqlCommand command, Reach reach) {
     Sql sql = command.sql();
     isEmpty = false;
     if (sql.kind() == Sql.Kind.INSERT && database.dialect.hasIndependentReaders()) {

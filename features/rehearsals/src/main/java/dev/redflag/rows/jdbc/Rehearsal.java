@@ -150,7 +150,7 @@ public final class Rehearsal {
         (again.mayDiffer() && startsAlike(serialAgain))
             ? Difference.between(again, serialAgain)
             : List.of());
-    return new Races(overlap, again, serial, subject.showsValues()).of(differences);
+    return new RowRaces(overlap, again, serial, subject.showsValues()).of(differences);
   }
 
   /** Returns true if a later call no longer reads a table that the first one read and wrote. */

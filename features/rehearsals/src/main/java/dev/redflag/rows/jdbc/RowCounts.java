@@ -13,7 +13,7 @@ final class RowCounts {
   private RowCounts() {}
 
   /** Returns the count of each statement of an answer. A result set counts as one row or none. */
-  static long[] of(Command.Answer answer, List<Command> commands, Dialect dialect)
+  static long[] of(SqlCommand.Answer answer, List<SqlCommand> commands, Dialect dialect)
       throws SQLException {
     Object result = answer.result();
     if (result instanceof Number count) {

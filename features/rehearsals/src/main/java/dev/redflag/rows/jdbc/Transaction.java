@@ -72,18 +72,19 @@ final class Transaction {
   }
 
   /** Executes one statement or one batch, once the schedule allows it. */
-  Command.Answer execute(List<Command> commands, Statement real, SqlSupplier<Command.Answer> call)
+  SqlCommand.Answer execute(
+      List<SqlCommand> commands, Statement real, SqlSupplier<SqlCommand.Answer> call)
       throws SQLException {
     boolean locks = false;
-    for (Command command : commands) {
+    for (SqlCommand command : commands) {
       locks |= admit(command.sql()).locks();
     }
     if (isAborted) {
       throw new SQLException("current transaction is aborted", "25P02");
     }
-    Command.Answer answer = execution.enter(this, commands.get(0), locks);
+    SqlCommand.Answer answer = execution.enter(this, commands.get(0), locks);
     try {
-      for (Command command : commands) {
+      for (SqlCommand command : commands) {
         prepareFor(command);
       }
       execution.schedule.setRunning(real);
@@ -131,7 +132,7 @@ final class Transaction {
     return reach;
   }
 
-  private void prepareFor(Command command) throws SQLException {
+  private void prepareFor(SqlCommand command) throws SQLException {
     Sql sql = command.sql();
     Reach reach = database.reachOf(sql);
     hasBegun = true;
@@ -156,7 +157,7 @@ final class Transaction {
     }
   }
 
-  private Command.Answer run(List<Command> commands, SqlSupplier<Command.Answer> call)
+  private SqlCommand.Answer run(List<SqlCommand> commands, SqlSupplier<SqlCommand.Answer> call)
       throws SQLException {
     try {
       return database.execute(call);
@@ -178,7 +179,7 @@ final class Transaction {
   }
 
   /** A statement that changes nothing acts as a query if it finds no row, or commits at once. */
-  private void onResult(Command command, long count) throws SQLException {
+  private void onResult(SqlCommand command, long count) throws SQLException {
     Sql sql = command.sql();
     Reach reach = database.reachOf(sql);
     boolean changes = (sql.writes() && count != 0) || reach.writesInFunction();
@@ -310,7 +311,7 @@ final class Transaction {
 
   /** Sets a savepoint of the program. Like a lock, it keeps the other call out until the commit. */
   Savepoint setSavepoint() throws SQLException {
-    execution.enter(this, new Command(Sql.of("savepoint"), Map.of(), null), true);
+    execution.enter(this, new SqlCommand(Sql.of("savepoint"), Map.of(), null), true);
     try {
       setStart();
       held.addUnknown();

@@ -26,7 +26,7 @@ final class VirtualStatement implements InvocationHandler {
   private final Invocation creation;
   private final @Nullable Sql prepared;
   private final Map<Integer, Invocation> setters = new HashMap<>();
-  private final List<Command> batch = new ArrayList<>();
+  private final List<SqlCommand> batch = new ArrayList<>();
   private final Statement real;
 
   /** The statement that has the latest results, which the schedule may have chosen. */
@@ -84,7 +84,7 @@ final class VirtualStatement implements InvocationHandler {
     } else if (name.equals("setQueryTimeout")) {
       return null; // H2 would keep it for the whole connection.
     } else if (name.equals("addBatch")) {
-      batch.add(new Command(sqlOf(invocation), parameters(), null));
+      batch.add(new SqlCommand(sqlOf(invocation), parameters(), null));
     } else if (name.equals("close")) {
       connection.database.forget(real);
     } else if (name.equals("clearBatch")) {
@@ -99,17 +99,17 @@ final class VirtualStatement implements InvocationHandler {
   }
 
   private @Nullable Object execute(Invocation invocation) throws SQLException {
-    List<Command> commands = List.copyOf(batch);
+    List<SqlCommand> commands = List.copyOf(batch);
     if (!invocation.method().getName().endsWith("Batch")) {
       List<Invocation> bound = List.copyOf(setters.values());
       commands =
-          List.of(new Command(sqlOf(invocation), parameters(), () -> repeat(bound, invocation)));
+          List.of(new SqlCommand(sqlOf(invocation), parameters(), () -> repeat(bound, invocation)));
     } else if (commands.isEmpty()) {
       return invocation.method().getReturnType() == int[].class ? new int[0] : new long[0];
     } else {
       batch.clear();
     }
-    Command.Answer answer =
+    SqlCommand.Answer answer =
         connection.transaction().execute(commands, real, () -> executeOn(real, invocation));
     answering = answer.statement();
     return new DriverObject(answering, connection, visible)
@@ -117,12 +117,14 @@ final class VirtualStatement implements InvocationHandler {
   }
 
   /** The caller holds the database's monitor, so no statement can follow the final rollback. */
-  private Command.Answer executeOn(Statement statement, Invocation invocation) throws SQLException {
+  private SqlCommand.Answer executeOn(Statement statement, Invocation invocation)
+      throws SQLException {
     connection.loan.check();
-    return new Command.Answer(statement, invocation.on(statement));
+    return new SqlCommand.Answer(statement, invocation.on(statement));
   }
 
-  private Command.Answer repeat(List<Invocation> bound, Invocation invocation) throws SQLException {
+  private SqlCommand.Answer repeat(List<Invocation> bound, Invocation invocation)
+      throws SQLException {
     Statement copy = create();
     for (Invocation setter : bound) {
       setter.on(copy);

@@ -58,8 +58,8 @@ class SqlTest {
 
   @Test
   void aReportShowsParametersOnlyWithValues() {
-    Command command =
-        new Command(
+    SqlCommand command =
+        new SqlCommand(
             Sql.of("update t1 set a = ?, b = 'why?'\n where c = 12 and d = ?"),
             Map.of(1, "'x'", 2, "7"),
             null);

@@ -1,8 +1,8 @@
 package dev.redflag.explore.runtime.schedule;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.LockSites;
 import dev.redflag.explore.runtime.model.Point;
-import dev.redflag.explore.runtime.model.Step;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ public sealed interface Ending {
    * @param carrier its part in the hang if virtual threads have run out of carriers
    */
   record Stuck(
-      Step step,
+      Decision step,
       Kind kind,
       @Nullable Object awaited,
       @Nullable Thread owner,
@@ -66,7 +66,7 @@ public sealed interface Ending {
       List<LockSites.Held> locks,
       Carriers.Use carrier) {
     Stuck(
-        Step step,
+        Decision step,
         Kind kind,
         @Nullable Object awaited,
         @Nullable Thread owner,

@@ -1,9 +1,9 @@
 package dev.redflag.explore.runtime.schedule;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.ProgramThread.Status;
 import dev.redflag.explore.runtime.model.ProgramThreads;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.schedule.Ending.Cause;
 import dev.redflag.explore.runtime.schedule.Ending.Stuck;
@@ -137,7 +137,7 @@ final class Hangs {
   }
 
   private static Stuck describe(ProgramThread thread, List<ProgramThread> threads) {
-    Step step = Step.pendingIn(thread);
+    Decision step = Decision.pendingIn(thread);
     Object monitor = thread.monitor;
     Wait.Resource resource = thread.awaitedResource();
     if (resource != null) {

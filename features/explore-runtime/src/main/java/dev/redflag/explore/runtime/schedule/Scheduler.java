@@ -1,9 +1,9 @@
 package dev.redflag.explore.runtime.schedule;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Dice;
 import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.ProgramThread.Status;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.schedule.Ending.Cause;
 import dev.redflag.explore.runtime.strategy.Pollers;
@@ -224,7 +224,7 @@ public final class Scheduler {
       return waiters.get(0);
     }
     ProgramThread chosen = strategy.chooseWaiter(waiters);
-    Step step = new Step(chosen.id, Operation.NOTIFIED, chosen.point, chosen.call, false);
+    Decision step = new Decision(chosen.id, Operation.NOTIFIED, chosen.point, chosen.call, false);
     record(step, chosen.target, true, false);
     return chosen;
   }
@@ -318,7 +318,7 @@ public final class Scheduler {
       ProgramThread stalled =
           (previous != null && ready.contains(previous)) ? previous : ready.get(0);
       long nanos = thread.deadline() - clock.now();
-      trace.addEarlyWakeUp(early.kind(), Step.pendingIn(stalled), nanos, Pollers.polls(thread));
+      trace.addEarlyWakeUp(early.kind(), Decision.pendingIn(stalled), nanos, Pollers.polls(thread));
     }
     if (early.kind() == WakeUp.Kind.HASTY) {
       timekeeper.markHaste();
@@ -335,7 +335,7 @@ public final class Scheduler {
     if (deadline != Wait.NEVER) {
       trace.addDeadline(deadline - clock.now());
     }
-    record(Step.pendingIn(chosen), chosen.target, ready.size() > 1, preempts);
+    record(Decision.pendingIn(chosen), chosen.target, ready.size() > 1, preempts);
     for (int i = 0; i < ready.size(); i++) {
       if (ready.get(i) != chosen && ready.get(i).conflictsWith(chosen)) {
         trace.addOrder(chosen.point, ready.get(i).point);
@@ -358,7 +358,7 @@ public final class Scheduler {
     return trace;
   }
 
-  private void record(Step step, @Nullable Object target, boolean decided, boolean preempts) {
+  private void record(Decision step, @Nullable Object target, boolean decided, boolean preempts) {
     if (!settings.isSetUp()) {
       trace.add(step, target, decided, preempts);
     }

@@ -5,10 +5,10 @@ import dev.redflag.explore.runtime.memory.MemoryModel;
 import dev.redflag.explore.runtime.memory.Rewind;
 import dev.redflag.explore.runtime.memory.Variable;
 import dev.redflag.explore.runtime.memory.Write;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.SchedulerLock;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.schedule.StaleRead.Message;
 import dev.redflag.explore.runtime.strategy.Strategy;
 import dev.redflag.runtime.handle.AccessModes;
@@ -124,7 +124,7 @@ public final class StaleReads {
   /** Notes the step that a thread is about to take. Yielding and sleeping do not synchronize. */
   void onStep(ProgramThread thread) {
     Reader reader = readerOf(thread);
-    Step step = Step.pendingIn(thread);
+    Decision step = Decision.pendingIn(thread);
     stepPoint = step.isInProject() ? step.point() : Point.NONE;
     reader.hasWaited |= step.resumes();
     boolean synchronizes =

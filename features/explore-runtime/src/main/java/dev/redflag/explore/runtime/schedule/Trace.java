@@ -1,9 +1,9 @@
 package dev.redflag.explore.runtime.schedule;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Dice;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.RecentObjects;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.strategy.WakeUp;
 import dev.redflag.runtime.mode.replay.Rules;
 import dev.redflag.runtime.mode.replay.StaleChoice;
@@ -35,9 +35,9 @@ public final class Trace {
    * @param polls whether the woken thread polls
    */
   public record EarlyWakeUp(
-      int step, WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {}
+      int step, WakeUp.Kind kind, @Nullable Decision stalled, long nanos, boolean polls) {}
 
-  private final List<Step> steps = new ArrayList<>();
+  private final List<Decision> steps = new ArrayList<>();
   private final List<@Nullable WeakReference<?>> targets = new ArrayList<>();
   private final RecentObjects recentTargets = new RecentObjects(32);
   private final BitSet preempting = new BitSet();
@@ -50,7 +50,7 @@ public final class Trace {
   private final Map<Integer, Object> values = new HashMap<>();
 
   /** The latest step, until it has a value. The running thread reads it without the lock. */
-  private @Nullable Step awaitingValue;
+  private @Nullable Decision awaitingValue;
 
   private final BitSet nearDeadline = new BitSet();
   private boolean hasDeadlines;
@@ -68,7 +68,7 @@ public final class Trace {
    * @param decided whether there were several candidates
    * @param preempts whether the thread of the previous step could have continued
    */
-  void add(Step step, @Nullable Object target, boolean decided, boolean preempts) {
+  void add(Decision step, @Nullable Object target, boolean decided, boolean preempts) {
     if (closed) {
       return;
     }
@@ -91,7 +91,7 @@ public final class Trace {
     return known == null ? recentTargets.add(target) : known;
   }
 
-  @Nullable Step awaitingValue() {
+  @Nullable Decision awaitingValue() {
     return awaitingValue;
   }
 
@@ -142,7 +142,7 @@ public final class Trace {
   }
 
   /** Notes that the next step ends a wait early. */
-  void addEarlyWakeUp(WakeUp.Kind kind, @Nullable Step stalled, long nanos, boolean polls) {
+  void addEarlyWakeUp(WakeUp.Kind kind, @Nullable Decision stalled, long nanos, boolean polls) {
     if (isOpen()) {
       earlyWakeUps.add(new EarlyWakeUp(steps.size(), kind, stalled, nanos, polls));
     }
@@ -201,7 +201,7 @@ public final class Trace {
     }
   }
 
-  public List<Step> steps() {
+  public List<Decision> steps() {
     return steps;
   }
 

@@ -1,10 +1,10 @@
 package dev.redflag.explore.runtime.schedule;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.ProgramThreads;
 import dev.redflag.explore.runtime.model.SchedulerLock;
-import dev.redflag.explore.runtime.model.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ public final class Values {
    */
   public static boolean isAwaited(@Nullable String read) {
     Scheduler scheduler = Turns.active();
-    Step step = (scheduler == null || !enabled) ? null : scheduler.trace().awaitingValue();
+    Decision step = (scheduler == null || !enabled) ? null : scheduler.trace().awaitingValue();
     if (step == null || (read != null && !(step.isAtPoint() && read.equals(step.point().text)))) {
       return false;
     }

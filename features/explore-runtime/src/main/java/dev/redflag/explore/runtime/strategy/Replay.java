@@ -1,7 +1,7 @@
 package dev.redflag.explore.runtime.strategy;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.ProgramThread;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.runtime.mode.replay.Operation;
 import java.util.HashMap;
 import java.util.List;
@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats recorded steps. It keeps the order of the {@linkplain Step#isDecisive decisive} ones, and
- * tolerates that a library takes more steps, fewer steps, or uses another thread of its pool. After
- * the last step, it switches threads only when it must.
+ * Repeats recorded steps. It keeps the order of the {@linkplain Decision#isDecisive decisive} ones,
+ * and tolerates that a library takes more steps, fewer steps, or uses another thread of its pool.
+ * After the last step, it switches threads only when it must.
  */
 public final class Replay extends Guided {
   /** The ticks of the watchdog for which one step waits for its stalled thread. */
@@ -25,7 +25,7 @@ public final class Replay extends Guided {
    *
    * @param actual what the thread did instead, if it could run
    */
-  public record Difference(int index, Step expected, @Nullable Step actual) {}
+  public record Difference(int index, Decision expected, @Nullable Decision actual) {}
 
   private final Script script;
   private final boolean version1;
@@ -42,7 +42,7 @@ public final class Replay extends Guided {
    *
    * @param version1 whether the steps come from a schedule file of version 1
    */
-  public Replay(List<Step> steps, boolean version1) {
+  public Replay(List<Decision> steps, boolean version1) {
     super(List.of(), List.of(), Map.of());
     this.script = new Script(steps, version1);
     this.version1 = version1;
@@ -50,7 +50,7 @@ public final class Replay extends Guided {
 
   /** Returns the first difference from the recording. Call it after the schedule has ended. */
   public @Nullable Difference difference() {
-    for (Step left = script.peek(); left != null; left = script.peek()) {
+    for (Decision left = script.peek(); left != null; left = script.peek()) {
       giveUp(left, null);
     }
     return difference;
@@ -69,7 +69,7 @@ public final class Replay extends Guided {
   @Override
   public @Nullable WakeUp wakeEarly(
       List<ProgramThread> ready, List<ProgramThread> waiting, long now) {
-    Step expected = skipObsoleteSteps(ready, waiting);
+    Decision expected = skipObsoleteSteps(ready, waiting);
     if (expected == null) {
       return super.wakeEarly(ready, waiting, now);
     }
@@ -82,7 +82,7 @@ public final class Replay extends Guided {
     return new WakeUp(run(blocked), kind);
   }
 
-  private WakeUp.@Nullable Kind earlyKind(Step expected, ProgramThread blocked) {
+  private WakeUp.@Nullable Kind earlyKind(Decision expected, ProgramThread blocked) {
     WakeUp.Kind kind = null;
     if (expected.operation() == Operation.SPURIOUS) {
       kind = WakeUp.Kind.SPURIOUS;
@@ -90,24 +90,25 @@ public final class Replay extends Guided {
       kind = WakeUp.Kind.TIMEOUT;
     }
     boolean fits = kind != null && canWake(blocked, kind);
-    return (fits && script.matches(expected, Step.pendingIn(blocked))) ? kind : null;
+    return (fits && script.matches(expected, Decision.pendingIn(blocked))) ? kind : null;
   }
 
   @Override
   public boolean waitsForOutside(List<ProgramThread> waiting) {
-    Step expected = script.peek();
+    Decision expected = script.peek();
     ProgramThread actor = expected == null ? null : find(waiting, actorOf(expected.thread()));
     return actor != null && !actor.isBlocked() && ++waits < MAX_WAITS;
   }
 
   /** Drops the next steps while they are not decisive and their threads will not take them. */
-  private @Nullable Step skipObsoleteSteps(List<ProgramThread> ready, List<ProgramThread> waiting) {
-    for (Step expected = script.peek(); expected != null; expected = script.peek()) {
+  private @Nullable Decision skipObsoleteSteps(
+      List<ProgramThread> ready, List<ProgramThread> waiting) {
+    for (Decision expected = script.peek(); expected != null; expected = script.peek()) {
       ProgramThread actor = find(ready, actorOf(expected.thread()));
       ProgramThread absent = find(waiting, actorOf(expected.thread()));
       boolean obsolete;
       if (actor != null) {
-        Step pending = Step.pendingIn(actor);
+        Decision pending = Decision.pendingIn(actor);
         obsolete =
             !script.matches(expected, pending)
                 && (script.isDecisive(pending)
@@ -128,9 +129,9 @@ public final class Replay extends Guided {
 
   @Override
   public ProgramThread choose(List<ProgramThread> candidates) {
-    for (Step expected = script.peek(); expected != null; expected = script.peek()) {
+    for (Decision expected = script.peek(); expected != null; expected = script.peek()) {
       ProgramThread actor = find(candidates, actorOf(expected.thread()));
-      Step pending = actor == null ? null : Step.pendingIn(actor);
+      Decision pending = actor == null ? null : Decision.pendingIn(actor);
       if (actor != null && pending != null && script.matches(expected, pending)) {
         advance();
         return run(actor);
@@ -153,12 +154,12 @@ public final class Replay extends Guided {
 
   /** Gives the steps of a recorded thread to the candidate that is about to take the next one. */
   private boolean tryRecast(
-      Step expected, @Nullable ProgramThread actor, List<ProgramThread> candidates) {
-    if (actor != null && !script.isDecisive(Step.pendingIn(actor))) {
+      Decision expected, @Nullable ProgramThread actor, List<ProgramThread> candidates) {
+    if (actor != null && !script.isDecisive(Decision.pendingIn(actor))) {
       return false;
     }
     for (ProgramThread other : candidates) {
-      Step pending = Step.pendingIn(other);
+      Decision pending = Decision.pendingIn(other);
       String role = roleOf(other.id);
       if (script.matches(expected, pending) && !script.expects(role, pending)) {
         actors.put(role, actorOf(expected.thread()));
@@ -171,10 +172,10 @@ public final class Replay extends Guided {
 
   /** Returns the thread whose unrecorded step may lead to the expected one, if there is one. */
   private @Nullable ProgramThread toward(
-      Step expected, @Nullable ProgramThread actor, List<ProgramThread> candidates) {
+      Decision expected, @Nullable ProgramThread actor, List<ProgramThread> candidates) {
     boolean spins = actor != null && actor.priority < 0;
     if (actor != null && !spins) {
-      Step pending = Step.pendingIn(actor);
+      Decision pending = Decision.pendingIn(actor);
       boolean early = script.isDecisive(pending) && !script.isDecisive(expected);
       return (early || script.contains(expected.thread(), pending)) ? null : actor;
     } else if (!script.isDecisive(expected)) {
@@ -182,7 +183,7 @@ public final class Replay extends Guided {
     }
     ProgramThread best = null;
     for (ProgramThread other : candidates) {
-      Step pending = Step.pendingIn(other);
+      Decision pending = Decision.pendingIn(other);
       boolean free = !script.isDecisive(pending) || !script.contains(roleOf(other.id), pending);
       best = (free && (best == null || other.priority > best.priority)) ? other : best;
     }
@@ -191,7 +192,7 @@ public final class Replay extends Guided {
 
   @Override
   public ProgramThread chooseWaiter(List<ProgramThread> waiters) {
-    Step expected = script.peek();
+    Decision expected = script.peek();
     ProgramThread wanted = expected == null ? null : find(waiters, actorOf(expected.thread()));
     if (expected == null || wanted == null || expected.operation() != Operation.NOTIFIED) {
       return super.chooseWaiter(waiters);
@@ -206,14 +207,14 @@ public final class Replay extends Guided {
     extraSteps = 0;
   }
 
-  private void giveUp(Step expected, @Nullable Step actual) {
+  private void giveUp(Decision expected, @Nullable Decision actual) {
     if (script.isDecisive(expected)) {
       differ(expected, actual);
     }
     advance();
   }
 
-  private void differ(Step expected, @Nullable Step actual) {
+  private void differ(Decision expected, @Nullable Decision actual) {
     if (difference == null) {
       difference = new Difference(script.position(), expected, actual);
     }

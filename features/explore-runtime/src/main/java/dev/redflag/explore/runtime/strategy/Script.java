@@ -1,6 +1,6 @@
 package dev.redflag.explore.runtime.strategy;
 
-import dev.redflag.explore.runtime.model.Step;
+import dev.redflag.explore.runtime.model.Decision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ final class Script {
   /** How many steps of a thread are searched for one that the program takes earlier. */
   private static final int LOOK_AHEAD = 200;
 
-  private final List<Step> steps;
+  private final List<Decision> steps;
   private final boolean version1;
 
   /** For each step, the index of its thread's next step, or the number of steps. */
@@ -33,7 +33,7 @@ final class Script {
    *
    * @param version1 whether the steps lack their calls and do not distinguish the project's code
    */
-  Script(List<Step> steps, boolean version1) {
+  Script(List<Decision> steps, boolean version1) {
     this.steps = steps;
     this.version1 = version1;
     this.successors = new int[steps.size()];
@@ -51,7 +51,7 @@ final class Script {
   }
 
   /** Returns the next step, if one remains. */
-  @Nullable Step peek() {
+  @Nullable Decision peek() {
     return next < steps.size() ? steps.get(next) : null;
   }
 
@@ -61,12 +61,12 @@ final class Script {
   }
 
   /** Returns true if a replay must repeat this step in its order. */
-  boolean isDecisive(Step step) {
+  boolean isDecisive(Decision step) {
     return version1 ? step.isAtPoint() : step.isDecisive();
   }
 
   /** Returns true if two steps differ at most in their threads and line numbers. */
-  boolean matches(Step one, Step other) {
+  boolean matches(Decision one, Decision other) {
     boolean sameCall = version1 || one.call().matches(other.call());
     if (one.resumes() && other.resumes()) {
       return sameCall;
@@ -78,7 +78,7 @@ final class Script {
         && (!one.isAtPoint() || one.point().matches(other.point()));
   }
 
-  private static boolean isLibraryCall(Step step) {
+  private static boolean isLibraryCall(Decision step) {
     return step.isDecisive() && !step.isInProject();
   }
 
@@ -86,10 +86,10 @@ final class Script {
    * Returns true if a thread's remaining steps contain one. A step that is not decisive must come
    * before the next decisive one.
    */
-  boolean contains(String thread, Step wanted) {
+  boolean contains(String thread, Decision wanted) {
     int index = firsts.getOrDefault(thread, steps.size());
     for (int left = LOOK_AHEAD; left > 0 && index < steps.size(); index = successors[index]) {
-      Step step = steps.get(index);
+      Decision step = steps.get(index);
       if (matches(step, wanted)) {
         return true;
       } else if (isDecisive(step) && !isDecisive(wanted)) {
@@ -101,7 +101,7 @@ final class Script {
   }
 
   /** Returns true if a step is the next decisive one of a thread. */
-  boolean expects(String thread, Step wanted) {
+  boolean expects(String thread, Decision wanted) {
     int index = decisive[firsts.getOrDefault(thread, steps.size())];
     return index < steps.size() && matches(steps.get(index), wanted);
   }

@@ -1,7 +1,7 @@
 package dev.redflag.explore.runtime.strategy;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.ProgramThread;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.runtime.mode.replay.Operation;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class Stalling extends Guided {
    * @param occurrence how often the thread takes this step before
    * @param delay how many further steps the thread takes from there
    */
-  public record Moment(Step step, int occurrence, int delay) {
+  public record Moment(Decision step, int occurrence, int delay) {
     /** Returns the moment that lies a number of steps after this one. */
     public Moment later(int steps) {
       return new Moment(step, occurrence, delay + steps);
@@ -68,7 +68,7 @@ public final class Stalling extends Guided {
   @Override
   public void onArrival(ProgramThread thread) {
     super.onArrival(thread);
-    Step wanted = moment.step();
+    Decision wanted = moment.step();
     if (!thread.id.equals(wanted.thread())) {
       return;
     }
@@ -82,7 +82,7 @@ public final class Stalling extends Guided {
   }
 
   /** The equals method of a record links a call site, which must not happen under the lock. */
-  private static boolean isAt(ProgramThread thread, Step step) {
+  private static boolean isAt(ProgramThread thread, Decision step) {
     return thread.operation == step.operation()
         && thread.point == step.point()
         && thread.call == step.call()

@@ -2,9 +2,9 @@ package dev.redflag.explore.runtime.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.ProgramThread;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.strategy.Guided;
 import dev.redflag.runtime.mode.replay.Operation;
@@ -205,7 +205,7 @@ class SchedulerTest {
     stage.reach(main, Stage.inProject(Operation.CALL, "ExecutorService.shutdown"));
     stage.scheduler.referee().fail(main, error);
     assertThat(stage.scheduler.outcome().trace().steps())
-        .extracting(Step::point)
+        .extracting(Decision::point)
         .containsExactly(READ);
   }
 }

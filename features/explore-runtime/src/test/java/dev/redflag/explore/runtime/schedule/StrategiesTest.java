@@ -2,9 +2,9 @@ package dev.redflag.explore.runtime.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.ProgramThread;
-import dev.redflag.explore.runtime.model.Step;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.strategy.Guided;
 import dev.redflag.explore.runtime.strategy.Postponing;
@@ -91,8 +91,8 @@ class StrategiesTest {
     assertThat(stage.scheduler.running()).isSameAs(stage.main);
   }
 
-  private static Step step(String thread, Point point) {
-    return new Step(thread, point.operation, point, Point.NONE, false);
+  private static Decision step(String thread, Point point) {
+    return new Decision(thread, point.operation, point, Point.NONE, false);
   }
 
   /** The main thread checks, and the other one acts before it. */

@@ -3,7 +3,7 @@ package dev.redflag.deep.agent;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when a repeated test takes far longer than in the ordinary run. It reads no clock. */
-final class Watchdog {
+final class TestWatchdog {
   /** A test that keeps moving gets this many times its patience, because rehearsals are slow. */
   private static final int MOVING_FACTOR = 10;
 

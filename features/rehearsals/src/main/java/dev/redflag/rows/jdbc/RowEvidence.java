@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What the statements of an execution show about whether two connections would act alike. */
-final class Evidence {
+final class RowEvidence {
   /** By statement, how often it has found no row to write, and how often it has failed. */
   private final Map<String, Integer> misses = new HashMap<>();
 
@@ -74,12 +74,12 @@ final class Evidence {
   }
 
   /** Returns true if a version check or another condition has stopped a write only here. */
-  boolean missesMoreThan(Evidence other) {
+  boolean missesMoreThan(RowEvidence other) {
     return exceeds(misses, other.misses);
   }
 
   /** Returns true if the database has refused a statement only here. */
-  boolean failsMoreThan(Evidence other) {
+  boolean failsMoreThan(RowEvidence other) {
     return exceeds(failures, other.failures);
   }
 

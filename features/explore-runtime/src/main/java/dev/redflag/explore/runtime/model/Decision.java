@@ -10,11 +10,11 @@ import dev.redflag.runtime.mode.replay.Operation;
  * @param call the innermost call in progress that project code has made, or {@link Point#NONE}
  * @param entersCall whether this is the first step of that call
  */
-public record Step(
+public record Decision(
     String thread, Operation operation, Point point, Point call, boolean entersCall) {
   /** Returns the step that a thread is about to take. */
-  public static Step pendingIn(ProgramThread thread) {
-    return new Step(thread.id, thread.operation, thread.point, thread.call, thread.entersCall);
+  public static Decision pendingIn(ProgramThread thread) {
+    return new Decision(thread.id, thread.operation, thread.point, thread.call, thread.entersCall);
   }
 
   /** Returns true if the step executes the instruction of its point. */

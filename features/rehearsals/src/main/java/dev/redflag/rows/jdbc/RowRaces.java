@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param again the repetition of the overlap
  */
-record Races(Execution overlap, Execution again, Execution serial, boolean showsValues) {
+record RowRaces(Execution overlap, Execution again, Execution serial, boolean showsValues) {
   private static final int MAX_STEPS = 24;
 
   /** The tables in which Hibernate Envers records each change. */
@@ -101,7 +101,7 @@ record Races(Execution overlap, Execution again, Execution serial, boolean shows
     return races;
   }
 
-  private Stream<Command> checksOf(Table table) {
+  private Stream<SqlCommand> checksOf(Table table) {
     return overlap.checks.stream()
         .filter(check -> check.reach().mentions(table))
         .map(Execution.Check::command);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the values by their index, written as SQL
  * @param again executes a copy of the statement; null if it is part of a batch
  */
-record Command(Sql sql, Map<Integer, String> parameters, @Nullable SqlSupplier<Answer> again) {
+record SqlCommand(Sql sql, Map<Integer, String> parameters, @Nullable SqlSupplier<Answer> again) {
   /** A real statement that was executed, and what its method has returned. */
   record Answer(Statement statement, @Nullable Object result) {}
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that repeat tests, in their order. The ordinary run and the scan precede them. */
-enum Step {
+enum DeepStep {
   REHEARSALS("rehearsals", 3, Option.ROWS, 6, "no repeatable test uses a database"),
   TWINS("twins", 4, Option.TWINS, 2, "no repeatable test belongs to JUnit or TestNG"),
 
@@ -34,7 +34,7 @@ enum Step {
   /** Why the step is left out if it has no test; null if that needs no explanation. */
   final @Nullable String whyIdle;
 
-  Step(String noun, int number, Option option, int weight, @Nullable String whyIdle) {
+  DeepStep(String noun, int number, Option option, int weight, @Nullable String whyIdle) {
     this.noun = noun;
     this.number = number;
     this.option = option;

@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Some tests of one class that one step repeats together, with what they cover and cost. */
-final class Task {
+final class ClassTask {
   /** Two threads that meet at each write take longer than one. */
   private static final int COST_OF_TWINS = 3;
 
@@ -30,7 +30,7 @@ final class Task {
 
   private static final int HOLDER = 10;
 
-  final Step step;
+  final DeepStep step;
   final TestClass type;
   final Set<String> tests;
 
@@ -63,7 +63,7 @@ final class Task {
 
   private long longerSearchMillis;
 
-  private Task(Step step, TestClass type, Set<String> tests, Set<?> covers, long millis) {
+  private ClassTask(DeepStep step, TestClass type, Set<String> tests, Set<?> covers, long millis) {
     this.step = step;
     this.type = type;
     this.tests = Set.copyOf(tests);
@@ -73,10 +73,10 @@ final class Task {
   }
 
   /** Returns what a step has to do with a class. */
-  static List<Task> of(Step step, TestClass type, Set<Integer> holderMarks) {
+  static List<ClassTask> of(DeepStep step, TestClass type, Set<Integer> holderMarks) {
     Set<String> tests = new TreeSet<>(type.tests.keySet());
     tests.removeAll(type.ofOtherEngine);
-    if (tests.isEmpty() && step != Step.REHEARSALS) {
+    if (tests.isEmpty() && step != DeepStep.REHEARSALS) {
       return List.of();
     }
     return switch (step) {
@@ -84,20 +84,20 @@ final class Task {
           (type.marks.contains(MethodMarks.DATABASE) || !type.writers.isEmpty())
               ? rehearsalsOf(type)
               : List.of();
-      case TWINS -> List.of(new Task(step, type, tests, type.marks, millisAsTwins(type)));
+      case TWINS -> List.of(new ClassTask(step, type, tests, type.marks, millisAsTwins(type)));
       case SHARING -> {
         Set<Integer> reached = new HashSet<>(type.marks);
         reached.retainAll(holderMarks);
         yield reached.isEmpty()
             ? List.of()
-            : List.of(new Task(step, type, tests, reached, millisAsTwins(type)));
+            : List.of(new ClassTask(step, type, tests, reached, millisAsTwins(type)));
       }
       case EXPLORATION ->
           type.concurrent.entrySet().stream()
               .filter(test -> tests.contains(test.getKey()))
               .map(
                   test ->
-                      new Task(
+                      new ClassTask(
                           step,
                           type,
                           Set.of(test.getKey()),
@@ -111,7 +111,7 @@ final class Task {
    * Returns a task with a few fast tests that call all writing methods of a class, and one with the
    * other tests, which cover nothing new.
    */
-  private static List<Task> rehearsalsOf(TestClass type) {
+  private static List<ClassTask> rehearsalsOf(TestClass type) {
     Set<String> covered = new HashSet<>();
     Set<String> chosen = new HashSet<>();
     Set<String> others = new TreeSet<>(type.tests.keySet());
@@ -132,8 +132,10 @@ final class Task {
     }
     long setUp = type.setUpMillis;
     return Stream.of(
-            new Task(Step.REHEARSALS, type, chosen, covered, setUp + type.millisOf(chosen)),
-            new Task(Step.REHEARSALS, type, others, Set.of(), setUp + type.millisOf(others)))
+            new ClassTask(
+                DeepStep.REHEARSALS, type, chosen, covered, setUp + type.millisOf(chosen)),
+            new ClassTask(
+                DeepStep.REHEARSALS, type, others, Set.of(), setUp + type.millisOf(others)))
         .filter(task -> !task.waiting.isEmpty())
         .toList();
   }
@@ -188,6 +190,8 @@ final class Task {
                 : 1;
       }
     }
-    return (step == Step.EXPLORATION && type.sharing.containsAll(waiting)) ? SHARING * gain : gain;
+    return (step == DeepStep.EXPLORATION && type.sharing.containsAll(waiting))
+        ? SHARING * gain
+        : gain;
   }
 }

@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Reports the calls that may be rehearsed, before they are made. Its hooks add no branch. */
-public final class CallWeaver {
+public final class ServiceCallWeaver {
   /** The class through which Spring MVC calls each handler, with or without a server. */
   private static final String HANDLER_METHOD =
       "org.springframework.web.method.support.InvocableHandlerMethod";
@@ -40,7 +40,7 @@ public final class CallWeaver {
   private static final Prefixes LIBRARIES =
       Prefixes.of("[", "java/", "kotlin/", "org/springframework/test/", "io/restassured/");
 
-  private CallWeaver() {}
+  private ServiceCallWeaver() {}
 
   /** Returns true for a class through which a web framework calls the handlers of requests. */
   public static boolean invokesHandlers(String className) {
