@@ -1,5 +1,6 @@
 package dev.redflag.rows;
 
+import dev.redflag.agent.context.EntryMethod;
 import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestObserver.Turn;
@@ -9,12 +10,11 @@ import dev.redflag.rows.instrument.ServiceCallWeaver;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.work.RunningTests;
 import dev.redflag.twins.shared.CodeRoles;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names the methods of main code that write to a database during a test, each with the reason why
@@ -24,8 +24,6 @@ import java.util.stream.Stream;
 final class UncomparedWriters {
   private static final String NOT_OFFERED =
       "it is no handler of Spring MVC or JAX-RS, and no test calls it in the test's own thread";
-
-  private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
 
   /** Occurs in the names of the classes and methods that may commit for a handler. */
   private static final Pattern AROUND_HANDLER = Pattern.compile("(?i)filter|interceptor|listener");
@@ -84,8 +82,7 @@ final class UncomparedWriters {
     if (test != null && tests.observer().turnOf(test.name()) == Turn.TWINS) {
       return;
     }
-    String method =
-        RunningTests.isAnyRunning() ? StackWalker.getInstance().walk(this::entryOf) : "";
+    String method = RunningTests.isAnyRunning() ? entry() : "";
     if (!method.isEmpty()) {
       written.add(method);
       log.addNotRehearsed(method, reasons.getOrDefault(method, NOT_OFFERED));
@@ -100,29 +97,29 @@ final class UncomparedWriters {
   /**
    * Returns the method through which a test, a request or a thread has entered main code, if any.
    */
-  private String entryOf(Stream<StackWalker.StackFrame> frames) {
-    String entry = "";
-    boolean isInCommit = false;
-    for (Iterator<StackWalker.StackFrame> each = frames.iterator(); each.hasNext(); ) {
-      StackWalker.StackFrame frame = each.next();
-      String type = frame.getClassName();
-      isInCommit |= frame.getMethodName().equals("commit");
-      if (!entry.isEmpty() && (roles.isTest(type) || ServiceCallWeaver.invokesHandlers(type))) {
-        break;
-      } else if (roles.isMain(type) || type.contains("$$") || GeneratedNames.isGenerated(type)) {
-        if (frame.getMethodName().equals("<clinit>")) {
-          return ""; // It runs once.
-        }
-        String name = type + '.' + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
-        entry =
-            names.getOrDefault(
-                name, (roles.isWrittenMain(type) && !type.contains("$$")) ? name : entry);
-      }
-    }
+  private String entry() {
+    EntryMethod entry = EntryMethod.ofCurrentThread(this::nameOf, this::isCaller);
+    String name = entry.name();
     boolean commitsForHandler =
-        isInCommit
-            && !names.containsValue(entry)
-            && (entry.isEmpty() || AROUND_HANDLER.matcher(entry).find());
-    return (commitsForHandler && !latestHandler.get().isEmpty()) ? latestHandler.get() : entry;
+        entry.isInCommit()
+            && !names.containsValue(name)
+            && (name.isEmpty() || AROUND_HANDLER.matcher(name).find());
+    return (commitsForHandler && !latestHandler.get().isEmpty()) ? latestHandler.get() : name;
+  }
+
+  private @Nullable String nameOf(Class<?> declaring, String method) {
+    String type = declaring.getName();
+    if (!roles.isMain(type) && !type.contains("$$") && !GeneratedNames.isGenerated(type)) {
+      return null;
+    }
+    String name = type + '.' + method;
+    boolean isWritten = roles.isWrittenMain(type) && !type.contains("$$");
+    String known = names.get(name);
+    return (known == null && isWritten) ? name : known;
+  }
+
+  private boolean isCaller(StackWalker.StackFrame frame) {
+    String type = frame.getClassName();
+    return roles.isTest(type) || ServiceCallWeaver.invokesHandlers(type);
   }
 }

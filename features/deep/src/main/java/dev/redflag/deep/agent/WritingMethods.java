@@ -1,19 +1,17 @@
 package dev.redflag.deep.agent;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.context.EntryMethod;
 import dev.redflag.analysis.finding.GeneratedNames;
 import java.lang.reflect.Proxy;
-import java.util.Iterator;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the method through which a test or a request has entered main code in order to write. */
 final class WritingMethods {
   private static final Pattern WRITE =
       Pattern.compile("(?is)(?:\\s|/\\*.*?\\*/)*+(?:insert|update|delete|merge|replace|upsert)\\b");
-
-  private static final Pattern LAMBDA = Pattern.compile("lambda\\$(.+?)\\$.*");
 
   private final ClassValue<ClassRoles.ClassRole> roles;
 
@@ -32,26 +30,24 @@ final class WritingMethods {
 
   /** Returns that method if a statement of the current thread writes. */
   Optional<String> callerOf(String sql) {
-    return WRITE.matcher(sql).lookingAt()
-        ? StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-            .walk(this::outermostMainMethod)
-        : Optional.empty();
+    if (!WRITE.matcher(sql).lookingAt()) {
+      return Optional.empty();
+    }
+    return Optional.of(EntryMethod.ofCurrentThread(this::nameOf, this::isCaller).name())
+        .filter(name -> !name.isEmpty());
   }
 
   /** A transaction's proxy counts, because a persistence library may write only at the commit. */
-  private Optional<String> outermostMainMethod(Stream<StackWalker.StackFrame> frames) {
-    String entry = null;
-    for (Iterator<StackWalker.StackFrame> each = frames.iterator(); each.hasNext(); ) {
-      StackWalker.StackFrame frame = each.next();
-      Class<?> type = userClassOf(frame.getDeclaringClass());
-      ClassRoles.ClassRole role = roles.get(type);
-      if (entry != null && (role == ClassRoles.ClassRole.TEST || isFilter(frame.getMethodName()))) {
-        break;
-      } else if (role == ClassRoles.ClassRole.MAIN && !frame.getMethodName().startsWith("<")) {
-        entry = type.getName() + '.' + LAMBDA.matcher(frame.getMethodName()).replaceFirst("$1");
-      }
-    }
-    return Optional.ofNullable(entry);
+  private @Nullable String nameOf(Class<?> declaring, String method) {
+    Class<?> type = userClassOf(declaring);
+    return (roles.get(type) == ClassRoles.ClassRole.MAIN && !method.equals("<init>"))
+        ? type.getName() + '.' + method
+        : null;
+  }
+
+  private boolean isCaller(StackWalker.StackFrame frame) {
+    return roles.get(userClassOf(frame.getDeclaringClass())) == ClassRoles.ClassRole.TEST
+        || isFilter(frame.getMethodName());
   }
 
   /** Every request passes the project's servlet filters before it reaches its handler. */
