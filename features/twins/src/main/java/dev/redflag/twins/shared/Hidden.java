@@ -4,6 +4,7 @@ import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +52,21 @@ public final class Hidden {
     } catch (StackOverflowError e) {
       return fallback; // The program is about to get its own.
     } catch (RuntimeException | Error e) {
-      Faults.caught("the twins of a test", e);
+      // Without memory, only the error itself can be noted.
+      Faults.caught(e instanceof OutOfMemoryError ? "a repeated test" : callerName(), e);
       return fallback;
     } finally {
       t.inRuntime = outer;
     }
+  }
+
+  /** Returns the name of the class that has asked for the hidden work. */
+  private static String callerName() {
+    return Stream.of(new Throwable().getStackTrace())
+        .map(StackTraceElement::getClassName)
+        .filter(name -> !name.equals(Hidden.class.getName()))
+        .findFirst()
+        .orElse("a repeated test");
   }
 
   /** Runs a step. If it fails, the run cannot pass. */
