@@ -5,6 +5,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.file.Directories;
+import dev.redflag.deep.agent.BuildReports;
 import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestLog;
 import dev.redflag.deep.agent.TestPlan;
@@ -209,6 +210,7 @@ final class Repetition implements AutoCloseable {
         started.descendants().forEach(ProcessHandle::destroyForcibly);
         started.destroyForcibly().waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
       }
+      BuildReports.restore(session.path());
     }
   }
 

@@ -4,18 +4,13 @@ import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs classes on the JUnit Platform, one test at a time. */
 public final class PlatformLauncher implements TestLauncher {
   public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
-  private static final String CUCUMBER_PLUGINS = "cucumber.plugin";
   private static final String PLATFORM = "org.junit.platform.";
 
   private final List<String> engineIds;
@@ -55,7 +50,7 @@ public final class PlatformLauncher implements TestLauncher {
     if (!isWorker) {
       Reflective.call(builder, "filters", arrayOf(PLATFORM + "engine.Filter", filterOf(tests)));
     }
-    Reflective.call(builder, "configurationParameters", withoutReports(tests.parameters()));
+    Reflective.call(builder, "configurationParameters", tests.parameters());
     Reflective.call(builder, "configurationParameter", PARALLEL, "false");
     Object summary = Reflective.create(PLATFORM + "launcher.listeners.SummaryGeneratingListener");
     listener = summary;
@@ -81,23 +76,6 @@ public final class PlatformLauncher implements TestLauncher {
         node ->
             includedIf.invoke(
                 null, tests.includes(Reflective.get(node, "getUniqueId").toString())));
-  }
-
-  /** Drops Cucumber's built-in plugins with a file, which would replace the build's reports. */
-  static Map<String, String> withoutReports(Map<String, String> parameters) {
-    Map<String, String> kept = new HashMap<>(parameters);
-    String plugins =
-        parameters.getOrDefault(CUCUMBER_PLUGINS, System.getProperty(CUCUMBER_PLUGINS));
-    if (plugins != null) {
-      String others =
-          Stream.of(plugins.split(",", -1))
-              .map(String::strip)
-              .filter(plugin -> !plugin.isEmpty() && !plugin.matches("\\w+:.*"))
-              .collect(Collectors.joining(","));
-      kept.put(
-          CUCUMBER_PLUGINS, others.isEmpty() ? "summary" : others); // It refuses an empty list.
-    }
-    return kept;
   }
 
   /** Session listeners stay, because they set up what tests need. */

@@ -26,6 +26,7 @@ final class EffectWatch implements OutputListener {
   private final @Nullable TestPlan plan;
   private final @Nullable UserFiles files;
   private final @Nullable WritingMethods writers;
+  private final @Nullable BuildReports reports;
 
   EffectWatch(FullRun run, TestWatch watch, TestLog log, @Nullable TestPlan plan) {
     this.run = run;
@@ -34,6 +35,7 @@ final class EffectWatch implements OutputListener {
     this.writers = plan == null ? new WritingMethods(run.roles()) : null;
     List<BuildLayout.Output> outputs = run.options().reporting().layout().outputs();
     TestPlan.Launch launch = plan == null ? null : plan.launch();
+    this.reports = launch == null ? null : new BuildReports(log, run.options().deep());
     Consumer<Path> onAppend = file -> log.addOnce(TestLog.Kind.APPENDED, "", file.toString());
     if (launch != null) {
       Set<String> oldFiles = new HashSet<>(launch.oldFiles());
@@ -58,6 +60,10 @@ final class EffectWatch implements OutputListener {
     UserFiles known = files;
     if (known != null) {
       check(t -> known.effectOf(method, file, detail));
+    }
+    BuildReports kept = reports;
+    if (kept != null) {
+      TestTracker.unobserved(t -> kept.keep(UserFiles.overwrittenBy(file, detail)));
     }
   }
 

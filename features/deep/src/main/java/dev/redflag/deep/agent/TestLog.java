@@ -67,6 +67,8 @@ public final class TestLog {
     FILE,
     /** The value is a file of the user, which no longer looks old, because it was appended to. */
     APPENDED,
+    /** The value has the name of a copy, and then the report that this JVM has replaced. */
+    REPORT,
     /** The test has called this method of main code, which wrote to a database. */
     WRITER,
     /** The test or its set-up has entered the methods with these {@linkplain MethodMarks marks}. */

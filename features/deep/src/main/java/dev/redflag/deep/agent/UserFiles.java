@@ -89,6 +89,11 @@ final class UserFiles {
     return lost == null ? null : OutsideEffect.ofFile(lost);
   }
 
+  /** Returns the file that a call of {@link FilePatch} opens in order to replace its content. */
+  static @Nullable Path overwrittenBy(Object file, @Nullable Object detail) {
+    return (opensForWriting(detail) && !keepsContent(detail)) ? targetOf(file) : null;
+  }
+
   /** Returns the file that a name stands for in a {@code SecureDirectoryStream} of the JDK. */
   private static Object resolve(Object stream, Object name) {
     Object inner = Reflective.field(stream, "ds");
