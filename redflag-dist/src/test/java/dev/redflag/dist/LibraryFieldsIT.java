@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,7 +31,8 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Finds each private field that the agent uses in the last patch of every supported minor release.
+ * Finds each private field and method that the agent uses in the last patch of every supported
+ * minor release.
  */
 @Tag("full")
 class LibraryFieldsIT {
@@ -58,6 +60,14 @@ class LibraryFieldsIT {
             if (Collections.disjoint(declared, field.names)) {
               missing.add(field + " in " + release.getValue() + ", which has " + declared);
             }
+          }
+        }
+        for (LibraryMethod method : LibraryMethod.values()) {
+          if (method.library == library
+              && classesOf(jar, method.owners).stream()
+                  .flatMap(type -> type.methods.stream())
+                  .noneMatch(declared -> declared.name.equals(method.methodName))) {
+            missing.add(method + " in " + release.getValue());
           }
         }
       }
@@ -130,15 +140,21 @@ class LibraryFieldsIT {
 
   private static Set<String> fieldsOf(ZipFile jar, List<String> owners) throws IOException {
     Set<String> names = new TreeSet<>();
+    classesOf(jar, owners).forEach(type -> type.fields.forEach(field -> names.add(field.name)));
+    return names;
+  }
+
+  private static List<ClassNode> classesOf(ZipFile jar, List<String> owners) throws IOException {
+    List<ClassNode> classes = new ArrayList<>();
     for (ZipEntry entry : Collections.list(jar.entries())) {
       if (owners.stream().anyMatch(owner -> entry.getName().endsWith('/' + owner + ".class"))) {
         try (InputStream in = jar.getInputStream(entry)) {
           ClassNode type = new ClassNode();
           new ClassReader(in).accept(type, ClassReader.SKIP_CODE);
-          type.fields.forEach(field -> names.add(field.name));
+          classes.add(type);
         }
       }
     }
-    return names;
+    return classes;
   }
 }

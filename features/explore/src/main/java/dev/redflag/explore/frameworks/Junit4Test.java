@@ -1,6 +1,7 @@
 package dev.redflag.explore.frameworks;
 
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import java.util.ArrayList;
@@ -34,16 +35,15 @@ final class Junit4Test implements Schedules.Test {
     }
     hasRun = true;
     // Before JUnit 4.13, and in some runners, a statement keeps its instance of the test class.
-    Object fresh = method == null ? null : Reflective.callDeclared(runner, "methodBlock", method);
+    Object fresh = method == null ? null : LibraryMethod.METHOD_BLOCK.call(runner, method);
     Reflective.call(fresh == null ? statement : fresh, "evaluate");
   }
 
   private static @Nullable Object findMethod(Object runner, Object description) {
-    if (Reflective.declared(runner.getClass(), "methodBlock", 1) != null
-        && Reflective.callDeclared(runner, "getFilteredChildren")
-            instanceof Collection<?> children) {
+    if (Reflective.declared(runner.getClass(), LibraryMethod.METHOD_BLOCK.methodName, 1) != null
+        && LibraryMethod.FILTERED_CHILDREN.call(runner) instanceof Collection<?> children) {
       for (Object child : children) {
-        if (description.equals(Reflective.callDeclared(runner, "describeChild", child))) {
+        if (description.equals(LibraryMethod.DESCRIBE_CHILD.call(runner, child))) {
           return child;
         }
       }

@@ -3,6 +3,7 @@ package dev.redflag.explore.frameworks;
 import dev.redflag.agent.mode.frameworks.testng.TestNgInvocation;
 import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -84,7 +85,7 @@ final class TestNgRepetition {
   void runOnce() throws Throwable {
     invocations.set(earlierInvocations);
     Object result =
-        Objects.requireNonNull(Reflective.callDeclared(invoker, "invokeMethod", arguments));
+        Objects.requireNonNull(LibraryMethod.INVOKE_TESTNG_TEST.call(invoker, arguments));
     if (first == null) {
       first = result;
     }

@@ -4,6 +4,7 @@ import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.thread.Threads;
@@ -44,7 +45,7 @@ final class Junit4Twins implements TwinAdapter.Part {
   Junit4Twins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
-    this.arguments = new SecondArguments(rounds.roles());
+    this.arguments = new SecondArguments(rounds);
     this.features = features;
   }
 
@@ -77,7 +78,7 @@ final class Junit4Twins implements TwinAdapter.Part {
         return event.returnIf(acts && tryRunJunit3(receiver));
       }
       case JUNIT3_INVOKE -> {
-        if (!rounds.tryStartBody(() -> Reflective.callDeclared(receiver, "runTest"))) {
+        if (!rounds.tryStartBody(() -> LibraryMethod.RUN_TEST_CASE.call(receiver))) {
           throw new IllegalStateException("another thread has run the test method for this twin");
         }
       }
@@ -151,7 +152,7 @@ final class Junit4Twins implements TwinAdapter.Part {
     Supplier<Object> own = () -> Objects.requireNonNull(Hidden.call(runner::get));
     return new SecondInstance(
         classOf(own.get()).getName() + '#' + Reflective.get(method, "getName"),
-        () -> Objects.requireNonNull(Reflective.callDeclared(own.get(), "methodBlock", method)));
+        () -> Objects.requireNonNull(LibraryMethod.METHOD_BLOCK.call(own.get(), method)));
   }
 
   /** Returns true for a runner that takes the next arguments whenever it builds a statement. */
@@ -245,8 +246,7 @@ final class Junit4Twins implements TwinAdapter.Part {
   private static Class<?> classOf(Object runner) {
     return (Class<?>)
         Reflective.get(
-            Objects.requireNonNull(Reflective.callDeclared(runner, "getTestClass")),
-            "getJavaClass");
+            Objects.requireNonNull(LibraryMethod.TEST_CLASS.call(runner)), "getJavaClass");
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.redflag.agent.mode.frameworks.platform.JupiterIds;
 import dev.redflag.agent.mode.frameworks.platform.JupiterTests;
 import dev.redflag.agent.mode.frameworks.platform.PlatformNode;
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.twins.TwinSelection;
 import dev.redflag.twins.TwinSelection.Mode;
@@ -37,7 +38,7 @@ final class JupiterTwins implements TwinAdapter.Part {
     this.selection = selection;
     this.rounds = selection.rounds();
     this.features = features;
-    this.arguments = new SecondArguments(rounds.roles());
+    this.arguments = new SecondArguments(rounds);
   }
 
   @Override
@@ -61,7 +62,8 @@ final class JupiterTwins implements TwinAdapter.Part {
       }
       case JUPITER_INVOKE -> {
         return event.returnIf(
-            !rounds.tryStartBody(() -> features.callOriginal(event, "invokeTestMethod")));
+            !rounds.tryStartBody(
+                () -> features.callOriginal(event, LibraryMethod.INVOKE_JUPITER_TEST.methodName)));
       }
       case JUPITER_TEAR_DOWN -> rounds.startTearDown();
       default -> {}

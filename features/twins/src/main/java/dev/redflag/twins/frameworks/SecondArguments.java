@@ -2,6 +2,7 @@ package dev.redflag.twins.frameworks;
 
 import dev.redflag.agent.tests.Labels;
 import dev.redflag.instrument.roles.SharedByDesign.Intent;
+import dev.redflag.twins.round.Rounds;
 import dev.redflag.twins.shared.CodeRoles;
 import dev.redflag.twins.shared.Hidden;
 import java.util.ArrayList;
@@ -22,14 +23,16 @@ final class SecondArguments {
   /** The rows that a source has given the second time. */
   private record Rows(Object source, List<?> all) {}
 
+  private final Rounds rounds;
   private final CodeRoles roles;
 
   /** The rows belong to the thread that has created them, so parallel tests share none. */
   @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance per framework.
   private final ThreadLocal<@Nullable Rows> latest = new ThreadLocal<>();
 
-  SecondArguments(CodeRoles roles) {
-    this.roles = roles;
+  SecondArguments(Rounds rounds) {
+    this.rounds = rounds;
+    this.roles = rounds.roles();
   }
 
   /**
@@ -61,7 +64,15 @@ final class SecondArguments {
             .limit(index < 0 ? Long.MAX_VALUE : 1)
             .filter(row -> row != null && label.equals(Labels.ofArguments(values.apply(row))))
             .toList();
-    return alike.size() == 1 ? alike.get(0) : null;
+    if (alike.size() == 1) {
+      return alike.get(0);
+    }
+    Hidden.run(() -> rounds.shareArguments(Stream.of(first).filter(this::isOfMain).toList()));
+    return null;
+  }
+
+  private boolean isOfMain(@Nullable Object argument) {
+    return argument != null && roles.isMain(argument.getClass().getName());
   }
 
   private static List<?> tryAsk(Callable<List<?>> ask) {

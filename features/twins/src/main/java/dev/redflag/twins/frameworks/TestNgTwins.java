@@ -5,6 +5,7 @@ import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.frameworks.testng.TestNgAdapter;
 import dev.redflag.agent.mode.frameworks.testng.TestNgInvocation;
 import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.analysis.run.Notice;
@@ -84,7 +85,7 @@ final class TestNgTwins implements TwinAdapter.Part {
   TestNgTwins(TwinSelection selection, TestFeatures features) {
     this.selection = selection;
     this.rounds = selection.rounds();
-    this.secondArguments = new SecondArguments(rounds.roles());
+    this.secondArguments = new SecondArguments(rounds);
     this.features = features;
   }
 
@@ -102,7 +103,9 @@ final class TestNgTwins implements TwinAdapter.Part {
       case TESTNG_TEST -> {
         return TestNgAdapter.isSkipped(features, event)
             ? event.passed()
-            : runTest(event.arguments(), () -> features.callOriginal(event, "invokeMethod"));
+            : runTest(
+                event.arguments(),
+                () -> features.callOriginal(event, LibraryMethod.INVOKE_TESTNG_TEST.methodName));
       }
       case TESTNG_INVOKE -> {
         Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];

@@ -135,9 +135,13 @@ final class RootSearch {
   /** The values of the static fields of tests. */
   private final Set<Object> constants = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** They are searched last, so that any path which the application has comes first. */
+  private final Queue<Object> arguments;
+
   RootSearch(MainCode code, Roots roots, int maxObjects) {
     this.maxObjects = maxObjects;
     this.code = code;
+    this.arguments = new ArrayDeque<>(roots.arguments());
     this.roles = code.roles;
     fixtures.addAll(roots.fixtures());
     List<Class<?>> classes = code.projectClasses();
@@ -161,8 +165,14 @@ final class RootSearch {
    * Returns how an object is reached, or null if it is not. The search goes only as far as needed.
    */
   @Nullable Step find(Object object) {
-    while (!reached.containsKey(object) && !frontier.isEmpty() && !isExhausted()) {
-      expand(frontier.remove());
+    while (!reached.containsKey(object)
+        && !(frontier.isEmpty() && arguments.isEmpty())
+        && !isExhausted()) {
+      if (frontier.isEmpty()) {
+        reach(new Step(arguments.remove(), null, null, true));
+      } else {
+        expand(frontier.remove());
+      }
     }
     return reached.get(object);
   }

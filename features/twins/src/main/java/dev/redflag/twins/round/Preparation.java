@@ -39,7 +39,9 @@ final class Preparation {
     this.secondInstance = secondInstance;
     races =
         new HeldRaces(
-            rounds.code, () -> instances.roots(rounds.commonFixtures()), rounds.log::addDropped);
+            rounds.code,
+            () -> instances.roots(rounds.commonFixtures()).withArguments(rounds.sharedArguments()),
+            rounds.log::addDropped);
   }
 
   /**

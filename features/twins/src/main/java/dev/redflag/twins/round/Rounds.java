@@ -50,6 +50,8 @@ public final class Rounds implements RaceScreen {
   /** The latest objects that test code has created outside the twins. Guarded by itself. */
   private final Deque<WeakReference<Object>> commonFixtures = new ArrayDeque<>();
 
+  private volatile List<WeakReference<Object>> sharedArguments = List.of();
+
   private final Semaphore turn = new Semaphore(1);
 
   /** Guarded by itself. */
@@ -167,6 +169,15 @@ public final class Rounds implements RaceScreen {
     synchronized (commonFixtures) {
       return List.copyOf(commonFixtures);
     }
+  }
+
+  /** Notes the arguments that the next twins must share, although nothing says that they may. */
+  public void shareArguments(List<Object> arguments) {
+    sharedArguments = arguments.stream().map(WeakReference::new).toList();
+  }
+
+  List<Object> sharedArguments() {
+    return sharedArguments.stream().map(WeakReference::get).filter(Objects::nonNull).toList();
   }
 
   void abandon(TestCase part) {

@@ -1,6 +1,12 @@
 package dev.redflag.agent.mode.libraries;
 
-/** The artifacts that have a {@link LibraryField}, each with its oldest supported release. */
+import dev.redflag.agent.output.RunNotices;
+import dev.redflag.analysis.run.Notice;
+
+/**
+ * The artifacts that have a {@link LibraryField} or a {@link LibraryMethod}, each with its oldest
+ * supported release.
+ */
 public enum Library {
   PLATFORM_LAUNCHER("JUnit", "org.junit.platform:junit-platform-launcher", "1.4"),
   PLATFORM_ENGINE("JUnit", "org.junit.platform:junit-platform-engine", "1.4"),
@@ -31,6 +37,12 @@ public enum Library {
     this.title = title;
     this.artifact = artifact;
     this.oldest = oldest;
+  }
+
+  /** Adds the one line of this JVM about a release that lacks a field or a method. */
+  void reportUnsupported() {
+    RunNotices.add(
+        Notice.Kind.WARNING, unsupported() + ", and leaves out what needs its private names.");
   }
 
   /** Returns the clause for a release that lacks a field. */

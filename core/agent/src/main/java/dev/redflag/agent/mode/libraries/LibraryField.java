@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.libraries;
 
 import dev.redflag.agent.tests.Reflective;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +113,10 @@ public enum LibraryField {
     this.names = List.of(names.split("\\|", -1));
   }
 
-  /** Returns the value, or null if there is no holder or if it lacks the field. */
+  /**
+   * Returns the value, or null if there is no holder or if it lacks the field. A release that
+   * should have the field gets a warning.
+   */
   public @Nullable Object of(@Nullable Object holder) {
     for (int i = 0; holder != null && i < names.size(); i++) {
       Object value = Reflective.field(holder, names.get(i));
@@ -120,7 +124,22 @@ public enum LibraryField {
         return value;
       }
     }
+    if (holder != null && releases.equals("..") && isMissingIn(holder.getClass())) {
+      library.reportUnsupported();
+    }
     return null;
+  }
+
+  /** Returns true if a class is one of the owners, or extends one, and yet lacks the field. */
+  private boolean isMissingIn(Class<?> holder) {
+    boolean isOwner = false;
+    for (Class<?> type = holder; type != null; type = type.getSuperclass()) {
+      isOwner |= owners.contains(type.getName().substring(type.getName().lastIndexOf('.') + 1));
+      if (Stream.of(type.getDeclaredFields()).anyMatch(field -> names.contains(field.getName()))) {
+        return false;
+      }
+    }
+    return isOwner;
   }
 
   /** Returns the value, and throws an error that names the library if there is none. */

@@ -4,6 +4,7 @@ import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.runtime.race.Faults;
@@ -17,16 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes disabled tests away from the runners of JUnit 4, and reports them as ignored. */
 record Junit4Skips(TestControls controls) {
-  private static final String PARENT_RUNNER = "org.junit.runners.ParentRunner";
   private static final String METHOD = "org.junit.runners.model.FrameworkMethod";
   private static final String DESCRIPTION = "org.junit.runner.Description";
   private static final String CASE = "junit.framework.TestCase";
 
   /** Returns true if a child of a {@code ParentRunner} is a disabled test, and counts it. */
   boolean trySkip(Object runner, Object child) throws ReflectiveOperationException {
-    Method getTestClass = Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("getTestClass");
-    getTestClass.setAccessible(true); // It is protected in early versions.
-    Object testClass = Objects.requireNonNull(getTestClass.invoke(runner));
+    Object testClass = Objects.requireNonNull(LibraryMethod.TEST_CLASS.call(runner));
     if (!Reflective.type(runner, METHOD).isInstance(child)) { // It may be a scenario from a file.
       if (!controls.maySkipByName()) {
         return false;
@@ -82,10 +80,7 @@ record Junit4Skips(TestControls controls) {
   }
 
   private static Object describe(Object runner, Object child) throws ReflectiveOperationException {
-    Method describe =
-        Reflective.type(runner, PARENT_RUNNER).getDeclaredMethod("describeChild", Object.class);
-    describe.setAccessible(true);
-    return describe.invoke(runner, child);
+    return Objects.requireNonNull(LibraryMethod.DESCRIBE_CHILD.call(runner, child));
   }
 
   /** Removes the disabled tests from a suite in the style of JUnit 3. */

@@ -7,6 +7,7 @@ import static dev.redflag.agent.tests.TestTracker.unobserved;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.libraries.LibraryField;
+import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestControls;
 import dev.redflag.agent.tests.TestExtension.Result;
@@ -85,7 +86,7 @@ public final class TestNgAdapter implements FrameworkAdapter {
   private @Nullable Object passWithoutSetUp(Event event) {
     isSkipping.set(true);
     try {
-      return features.callOriginal(event, "invokeMethod");
+      return features.callOriginal(event, LibraryMethod.INVOKE_TESTNG_TEST.methodName);
     } finally {
       isSkipping.remove();
     }
@@ -121,11 +122,21 @@ public final class TestNgAdapter implements FrameworkAdapter {
       throws ReflectiveOperationException {
     if (features.onPlatform || (features.extension.isRepeating() && !isFirstRun(result))) {
       return false;
+    } else if (result == null && awaitsItsStatus(features.tracker.running(t))) {
+      return false;
     }
     features.tracker.finish(t, t, null);
     return result != null
         && !TestNgInvocation.isDryRun()
         && features.tracker.start(t, t, new TestNgNode(result), TestNgNode.nameOf(result), false);
+  }
+
+  /** Early versions of TestNG 6 clear the current result before they set its status. */
+  private static boolean awaitsItsStatus(@Nullable TestNode running)
+      throws ReflectiveOperationException {
+    return running != null
+        && Reflective.declared(running.source().getClass(), "getTestContext", 0) == null
+        && TestNgNode.isOfTest(running.source());
   }
 
   private boolean isFirstRun(@Nullable Object result) throws ReflectiveOperationException {
