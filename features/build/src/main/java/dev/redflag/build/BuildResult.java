@@ -125,7 +125,7 @@ public final class BuildResult {
     } catch (IOException e) {
       throw new BuildException("Redflag cannot write '" + file + "'", e);
     }
-    return digest.text() + text.summary(Plural.of(jvms, "JVM")) + "\n";
+    return digest.text() + text.summaryAfter(digest, Plural.of(jvms, "JVM")) + "\n";
   }
 
   /** Returns why the result fails the build, as a clause. */

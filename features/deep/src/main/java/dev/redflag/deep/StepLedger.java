@@ -1,6 +1,7 @@
 package dev.redflag.deep;
 
 import dev.redflag.agent.mode.libraries.Library;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
@@ -197,7 +198,9 @@ final class StepLedger {
                             reason.miss.reasonFor(tests.size()),
                             describe(reason.miss, reason.detail),
                             names.apply(tests),
-                            reason.miss.advice))));
+                            reason.detail.equals(ExploredTest.NO_SECOND_THREAD)
+                                ? "More time would not change that."
+                                : reason.miss.advice))));
     if (!followers.isEmpty()) {
       gaps.add(
           new Gap(

@@ -10,6 +10,7 @@ import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
@@ -185,6 +186,19 @@ class DeepRunTest {
     execute(Map.of(Option.TOTAL, "1h", Option.TWINS, "false"));
     assertThat(repetitions).containsExactly("rows Many Other Slow Events Few");
     assertThat(optionsByStep.get("rows")).containsEntry(Option.ONLY_PROJECT, "true");
+  }
+
+  @Test
+  void aMethodWithNothingToCompareDoesNotCountAsMissed() throws Exception {
+    passed("Shop#a", 0, "WRITER Shop.log", "WRITER Shop.order");
+    Remark blind = new Remark("Shop.log", "it has no overlap to compare");
+    reported =
+        NOTHING.withRehearsals(
+            new Rehearsals(List.of("Shop.order"), List.of(), List.of(blind), List.of()));
+    execute(Map.of(Option.TWINS, "false"));
+    assertThat(answer)
+        .contains(
+            "Rehearsed 1 of 1 writing method. Another 1 writing method had nothing to compare");
   }
 
   @Test
@@ -573,6 +587,19 @@ class DeepRunTest {
     assertThat(repetitions).containsExactly("explore A", "explore A");
     assertThat(optionsByStep.get("explore").get(Option.FOR)).matches("\\d{5}s");
     assertThat(optionsByStep.get("explore").get(Option.SEED)).isNotEqualTo("1");
+  }
+
+  @Test
+  void aTestWithoutASecondThreadInItsWorkerIsNotAdvisedMoreTime() throws Exception {
+    passed("A#a", 0, "CONCURRENT 1");
+    List<ExploredTest> tests =
+        List.of(ExploredTest.notExplored("A#a", ExploredTest.NO_SECOND_THREAD));
+    Exploration none = new Exploration(0, 0, 0, 0, List.of(), Map.of(), tests);
+    reported = new Run(TOOL, List.of(), Coverage.NONE, List.of(), none, null, null);
+
+    execute(Map.of(Option.TWINS, "false"));
+
+    assertThat(answer).contains("it uses no second thread").doesNotContain("larger total");
   }
 
   @Test

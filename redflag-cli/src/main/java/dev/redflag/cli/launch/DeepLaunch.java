@@ -154,7 +154,7 @@ public final class DeepLaunch {
             + "Redflag report: "
             + chosen.report().resolve("index.html")
             + "\n"
-            + new RunText(run, policy).summary(Plural.of(ordinary.attached(), "JVM"))
+            + new RunText(run, policy).summaryAfter(answer, Plural.of(ordinary.attached(), "JVM"))
             + (status == 0 ? "" : "; exit status " + status + " because " + reason));
     return (status == 0 && !isWritten) ? ExitStatus.WRONG_USE : status;
   }

@@ -10,6 +10,7 @@ import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.analysis.finding.StackClusters;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
+import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.FastCoverage;
 import dev.redflag.analysis.run.Notice;
@@ -196,10 +197,25 @@ public record RunText(Run run, FailurePolicy policy) {
    * @param place what ran: a main class, or a number of JVMs
    */
   public String summary(String place) {
+    return breakdown() + countLine(place);
+  }
+
+  /**
+   * Returns the summary line after an answer, without its line break. If its count differs from the
+   * number of entries, a line explains that.
+   */
+  public String summaryAfter(Digest answer, String place) {
+    long findings = (long) run.open() + run.openRowRaces().size();
+    return ((findings == 0 || findings == answer.entries().size())
+            ? ""
+            : "Redflag: the next line counts findings, not entries. The report lists each finding.\n")
+        + countLine(place);
+  }
+
+  private String countLine(String place) {
     long skipped = run.notices().stream().filter(n -> n.kind() == Notice.Kind.SKIPPED_TEST).count();
     FastCoverage fast = run.coverage().fast();
-    return breakdown()
-        + "Redflag: "
+    return "Redflag: "
         + Plural.of(run.open() + run.openRowRaces().size(), "finding")
         + " in "
         + place
