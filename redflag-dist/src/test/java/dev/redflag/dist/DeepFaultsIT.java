@@ -4,6 +4,7 @@ import static dev.redflag.dist.SmallProject.Framework.JUNIT4;
 import static dev.redflag.dist.SmallProject.Framework.JUPITER;
 import static dev.redflag.dist.SmallProject.Framework.TESTNG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -144,6 +145,79 @@ class DeepFaultsIT {
           @Test(dataProvider = "all") public void looksUp(Tariffs tariffs, int zone) throws IOException { Calls.log("" + tariffs.isOnlyMine()); }
         }
         """);
+  }
+
+  @Test
+  void aRaceOnAnArgumentThatTwinsMustShareIsSuspected() throws IOException {
+    SmallProject project = new SmallProject(tool, TESTNG);
+    project.main("public class Meter { int count; public int next() { return ++count; } }");
+    project.configureTests("", "");
+    project.test(
+        """
+        public class MeterTest {
+          @DataProvider public Iterator<Object[]> all() { return List.<Object[]>of(new Object[] {new Meter()}).iterator(); }
+          @Test(dataProvider = "all") public void counts(Meter meter) { meter.next(); }
+        }
+        """);
+
+    assertThat(project.run("deep").passed())
+        .contains("1. Suspected: com.acme.Meter", "the test supplied the object");
+  }
+
+  @Test
+  void wrongSqlGetsNoHintAboutTiming() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.database("create table charge (id int)");
+    project.test("class ChargeTest { @Test void counts() { Db.run(\"selekt 1\"); } }");
+    String hint = "The agent slows tests down";
+
+    assertThat(project.run("check").failed()).doesNotContain(hint);
+
+    project.test("class ChargeTest { @Test void counts() { Assertions.fail(); } }");
+    assertThat(project.run("check").failed().replaceAll("\\s+(\\[\\w+]\\s+)?", " ")).contains(hint);
+  }
+
+  @Test
+  void quarkus1IsRehearsed() throws IOException {
+    assumeTrue(tool.equals(SmallProject.MAVEN));
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.sample.replace("pom.xml", "5.14.4", "5.6.0");
+    project.depend("io.quarkus:quarkus-arc:1.3.2.Final", "io.quarkus:quarkus-junit5:1.3.2.Final");
+    project.configureTests("", "");
+    project.sample.replace(
+        "pom.xml",
+        "<build>",
+        "<properties><maven.compiler.release>11</maven.compiler.release></properties><build>");
+    project.database("create table label (code int)");
+    project.sample.write("src/main/resources/application.properties", "");
+    project.main(
+        """
+        @javax.enterprise.context.ApplicationScoped public class Labels {
+          public void add() { if (Db.run("select count(*) from label") == 0) Db.run("insert into label values (1)"); }
+        }
+        """);
+    project.sample.replace(
+        "src/main/java/com/acme/Db.java",
+        "DriverManager.getConnection(URL)",
+        "new org.h2.Driver().connect(URL, new Properties())");
+    project.test(
+        "@io.quarkus.test.junit.QuarkusTest public class LabelsTest { @javax.inject.Inject Labels labels; @Test public void adds() { labels.add(); } }");
+
+    assertThat(project.run("check", "rows=true").failed())
+        .contains("com.acme.Labels.add", "label")
+        .doesNotContain("internal error", "does not support");
+  }
+
+  @Test
+  void theTestsOfAnEarlyTestNgCountAsPassed() throws IOException {
+    SmallProject project = new SmallProject(tool, SmallProject.Framework.OLD_TESTNG);
+    project.sample.replace("pom.xml", "6.8.8", "6.5.2");
+    project.sample.replace("build.gradle", "6.8.8", "6.5.2");
+    project.configureTests("", "");
+    project.test("public class TicketsTest { @Test public void counts() { Tickets.next(); } }");
+
+    assertThat(project.run("deep").failed())
+        .contains("Twins finished 1 of 1 test.", "1. Proved race: com.acme.Tickets.last");
   }
 
   @Test

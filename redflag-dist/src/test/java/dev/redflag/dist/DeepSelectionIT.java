@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -116,6 +117,94 @@ class DeepSelectionIT {
     assertThat(project.calls())
         .containsOnly(
             "opens dev", "reads dev", "wipes scratch true", "purges class", "drops method");
+  }
+
+  private static final String WIPE =
+      """
+      public class WipeTest {
+        @Test %s public void wipes(%s) throws IOException { Calls.log(%s); Tickets.next(); }
+      }
+      """;
+
+  @Test
+  void aPrintedCommandKeepsTheParametersOfASuiteFile() throws IOException {
+    SmallProject project = new SmallProject(tool, TESTNG);
+    project.configureTests(
+        "<suiteXmlFiles><file>testng.xml</file></suiteXmlFiles>",
+        "useTestNG { suites 'testng.xml' }");
+    project.sample.write(
+        "testng.xml",
+        """
+        <suite name="shop"><test name="cleanup"><parameter name="db" value="scratch"/>
+          <classes><class name="com.acme.WipeTest"/><class name="com.acme.MailTest"/></classes>
+        </test></suite>
+        """);
+    project.test(
+        WIPE.formatted(
+            "@Parameters(\"db\")", "@org.testng.annotations.Optional(\"dev\") String db", "db"));
+    project.test(
+        "public class MailTest { @Test public void mails() throws IOException { Calls.log(\"mails\"); } }");
+
+    assertRepeatWipesOnlyScratch(project, project.run("deep").failed());
+    if (project.isMaven()) {
+      assertRepeatWipesOnlyScratch(
+          project, project.paste("redflag deep -- mvn -q test -Dredflag.skip").failed());
+    }
+  }
+
+  @Test
+  void aPrintedCommandKeepsEachClassInItsExecution() throws IOException {
+    assumeTrue(tool.equals(SmallProject.MAVEN));
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.configure(
+        """
+        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version><executions>
+          <execution><id>default-test</id><configuration><excludes><exclude>**/WipeTest*</exclude></excludes></configuration></execution>
+          <execution><id>wipe</id><goals><goal>test</goal></goals><configuration>
+            <includes><include>**/WipeTest*</include></includes><systemPropertyVariables><db>scratch</db></systemPropertyVariables>
+          </configuration></execution>
+        </executions></plugin>
+        """,
+        "");
+    project.test(WIPE.formatted("", "", "System.getProperty(\"db\", \"dev\")"));
+    project.test("class SumsTest { @Test void adds() { Sums.twice(1); } }");
+
+    assertRepeatWipesOnlyScratch(project, project.run("deep").failed());
+  }
+
+  private static void assertRepeatWipesOnlyScratch(SmallProject project, String log)
+      throws IOException {
+    String repeat = SmallProject.repeatsIn(log).get(0);
+    project.sample.write("calls.log", "");
+    assertThat(project.paste(repeat).failed()).contains("com.acme.Tickets.last");
+    assertThat(project.calls()).containsExactly("scratch", "scratch");
+
+    String tickets = project.sample.read("src/main/java/com/acme/Tickets.java");
+    project.sample.replace(
+        "src/main/java/com/acme/Tickets.java", "int next", "synchronized int next");
+    project.paste(repeat).passed();
+    project.sample.write("src/main/java/com/acme/Tickets.java", tickets);
+  }
+
+  @Test
+  void theProductsOfSeveralFactoriesAreLeftOut() throws IOException {
+    SmallProject project = new SmallProject(tool, TESTNG);
+    project.configureTests("", "");
+    for (String name : List.of("Web", "Kiosk")) {
+      project.test(
+          "public class %sTest { @Factory public Object[] all() { return new Object[] {new Store(\"%s\")}; } }"
+              .formatted(name, name));
+    }
+    project.test(
+        "public class Store { final String kind; Store(String kind) { this.kind = kind; } @Test public void stores() throws IOException { Calls.log(kind); } }");
+    project.test("public class SumsTest { @Test public void adds() { Sums.twice(1); } }");
+
+    assertThat(project.run("deep").passed())
+        .contains(
+            "Twins finished 1 of 1 test.",
+            "without tests that the build may exclude",
+            "Store#stores");
+    assertThat(project.calls()).containsExactlyInAnyOrder("Web", "Kiosk");
   }
 
   @Test
@@ -233,6 +322,24 @@ class DeepSelectionIT {
     assertThat(project.run("deep").passed()).contains("Rehearsals finished 1 of 1 test.");
     assertThat(project.calls()).containsExactly("sandbox", "sandbox");
     assertThat(project.sample.read("report.json")).contains("sandbox");
+  }
+
+  @Test
+  void aReportThatAnAnnotationNamesStays() throws IOException {
+    SmallProject project = cucumber("new Cards().charge();");
+    project.sample.replace(
+        "src/test/java/com/acme/RunTest.java",
+        "public class",
+        "@ConfigurationParameter(key = \"cucumber.plugin\", value = \"json:annotated.json\") public class");
+    project.sample.replace(
+        "src/test/java/com/acme/Steps.java",
+        "public class Steps {",
+        "public class Steps { @io.cucumber.java.Before public void note(io.cucumber.java.Scenario s) throws IOException { s.attach(\"\", \"text/plain\", Calls.log(\"before\") ? \"ordinary\" : \"repeated\"); }");
+
+    assertThat(project.run("deep").passed()).contains("Rehearsals finished 1 of 1 test.");
+    assertThat(project.sample.read("annotated.json"))
+        .contains("ordinary")
+        .doesNotContain("repeated");
   }
 
   @Test

@@ -87,6 +87,7 @@ final class CheckedProjects {
                       .getReport()
                       .set(owner.provider(() -> writeReport.get().getOutputDirectory().get()));
                   spec.getParameters().getCommand().set(invocation.withoutTasks());
+                  spec.getParameters().getTestFilters().set(invocation.testFilters());
                   spec.getParameters().getMayPublish().set(invocation.mayPublish());
                   spec.getParameters().getTestTasks().set(testTasks);
                   spec.getParameters()

@@ -14,8 +14,10 @@ import java.util.Map;
  * One test task in a deep search.
  *
  * @param command the build's command without its tasks
+ * @param filters the patterns with which that command has selected tests
  */
-record GradleSuite(String task, Path directory, List<String> command, boolean isGate)
+record GradleSuite(
+    String task, Path directory, List<String> command, List<String> filters, boolean isGate)
     implements TestSuite {
   @Override
   public String commandFor(Selection selection) {
@@ -25,7 +27,8 @@ record GradleSuite(String task, Path directory, List<String> command, boolean is
     words.removeIf(
         word -> properties.keySet().stream().anyMatch(name -> word.startsWith("-P" + name + '=')));
     List<String> selected = new ArrayList<>(List.of(task));
-    selection.classes().forEach(name -> selected.addAll(List.of("--tests", name)));
+    (selection.classes().isEmpty() ? filters : selection.classes())
+        .forEach(name -> selected.addAll(List.of("--tests", name)));
     words.addAll(1, selected);
     words.addAll(CommandProperties.of("-P", properties));
     return ShellWords.join(words);

@@ -37,6 +37,18 @@ record Invocation(Gradle gradle) {
         .mapToObj(i -> words.get(i).replaceFirst(".*:", ""));
   }
 
+  /** Returns the patterns of the option {@code --tests}. */
+  List<String> testFilters() {
+    List<String> words = gradle.getStartParameter().getTaskNames();
+    return IntStream.range(0, words.size())
+        .filter(
+            i ->
+                words.get(i).startsWith("--tests=")
+                    || (i > 0 && words.get(i - 1).equals("--tests")))
+        .mapToObj(i -> words.get(i).replaceFirst("^--tests=", ""))
+        .toList();
+  }
+
   /** Returns the command with the build's options, but without tasks. */
   List<String> withoutTasks() {
     StartParameter start = gradle.getStartParameter();

@@ -40,6 +40,9 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
     /** Returns the build's command without its tasks. */
     ListProperty<String> getCommand();
 
+    /** The patterns of the option {@code --tests}. */
+    ListProperty<String> getTestFilters();
+
     /** Returns whether a task may publish what the tests have passed. */
     Property<Boolean> getMayPublish();
 
@@ -82,7 +85,11 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
       deepSearch(ofTask)
           .add(
               new GradleSuite(
-                  task, run.directory(), getParameters().getCommand().get(), mayPublish()));
+                  task,
+                  run.directory(),
+                  getParameters().getCommand().get(),
+                  getParameters().getTestFilters().get(),
+                  mayPublish()));
       interim.writeRegularly(this::close);
     }
     interim.watch(run.directory());

@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.execution.MavenExecutionRequest;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.model.Plugin;
 import org.apache.maven.project.MavenProject;
 
 /** The commands that a build prints. They keep the files, profiles and properties of this build. */
 final class MavenCommands {
-  /** The properties that only concern the deep search, or the tests that it was given. */
+  /** The properties that only concern the deep search. */
   private static final Set<String> OF_DEEP =
-      Set.of(
-          "test", "it.test", "redflag.total", "redflag.twins", "redflag.rows", "redflag.explore");
+      Set.of("redflag.total", "redflag.twins", "redflag.rows", "redflag.explore");
 
   private MavenCommands() {}
 
@@ -37,7 +37,9 @@ final class MavenCommands {
   }
 
   static String scan(MavenSession session) {
-    return of(session, List.of(goal(session, "scan")), true, OF_DEEP);
+    Set<String> dropped = new HashSet<>(OF_DEEP);
+    dropped.addAll(List.of("test", "it.test"));
+    return of(session, List.of(goal(session, "scan")), true, dropped);
   }
 
   /** Returns the command of a deep search that has the agent in all phases. */
@@ -69,7 +71,7 @@ final class MavenCommands {
       words.addAll(List.of("-pl", ":" + module.getArtifactId(), "-am"));
     }
     // Each version of Surefire has its own syntax for methods, so the agent selects those.
-    String classes = String.join(",", selection.classes());
+    String classes = hasOneExecution(module, isUnit) ? String.join(",", selection.classes()) : "";
     if (!classes.isEmpty()) {
       properties.putAll(
           isUnit
@@ -85,6 +87,18 @@ final class MavenCommands {
     Set<String> dropped = new HashSet<>(OF_DEEP);
     dropped.addAll(properties.keySet());
     return of(session, words, false, dropped);
+  }
+
+  /** Every execution would run a class that is selected by name, each with its own settings. */
+  private static boolean hasOneExecution(MavenProject module, boolean isUnit) {
+    Plugin plugin =
+        module.getPlugin(
+            "org.apache.maven.plugins:maven-" + (isUnit ? "surefire" : "failsafe") + "-plugin");
+    return plugin != null
+        && plugin.getExecutions().stream()
+                .filter(each -> each.getGoals().contains(isUnit ? "test" : "integration-test"))
+                .count()
+            == 1;
   }
 
   /** Returns a goal of this plugin, spelled as on the command line. */

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
@@ -44,7 +45,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
 
   /** How each result was found. */
   interface Origins {
-    /** Returns the command that repeats a result alone. */
+    /** Returns the command that repeats a result alone, or an empty string if none is safe. */
     String commandFor(Result result);
 
     /** Returns the class without whose guessed sharing a result would not exist, or null. */
@@ -109,6 +110,11 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
       switch (notice.kind()) {
         case INCOMPLETE, NOTHING_CHECKED, UNUSED -> limits.add(new Gap(Gap.FAULT, notice.text()));
         case PARTIAL -> limits.add(new Gap(1, notice.text()));
+        case WARNING -> {
+          if (notice.text().startsWith(Library.UNSUPPORTED)) {
+            limits.add(new Gap(1, notice.text()));
+          }
+        }
         default -> {}
       }
     }
@@ -180,7 +186,8 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     if (result.isInTestCode()) {
       sentences.add("Only a test is wrong: main code takes no part in this.");
     }
-    if (origins.guessedClassOf(result) != null) {
+    String command = origins.commandFor(result);
+    if (origins.guessedClassOf(result) != null && !command.isEmpty()) {
       sentences.add("The next command sets that option, so it takes the guess for a fact.");
     }
     if (origins.meetsGuard(result)) {
@@ -193,7 +200,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         subject,
         locationOf(result),
         sentences,
-        origins.commandFor(result));
+        command);
   }
 
   /** Returns the first line of the project, since a result may start inside a library. */

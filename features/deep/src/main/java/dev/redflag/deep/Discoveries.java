@@ -7,7 +7,6 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.deep.agent.TestPlan;
-import dev.redflag.launch.TestSelection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -121,7 +120,10 @@ final class Discoveries {
     };
   }
 
-  /** Returns the command that repeats only the step and the tests that showed a result. */
+  /**
+   * Returns the command that repeats only the step and the tests that showed a result. It is empty
+   * if they are not known.
+   */
   private String commandFor(Result result, Run all, List<OrdinaryRun> suites) {
     Source source = sources.get(result.id());
     OrdinaryRun origin = source != null ? source.origin : originOf(result, suites);
@@ -146,6 +148,9 @@ final class Discoveries {
           finding.kind() == Finding.Kind.DEADLOCK ? Option.DEADLOCKS : Option.ATOMICITY, "true");
     }
     List<String> tests = testsOf(result, origin);
+    if (tests.isEmpty() && schedule == null && source != null) {
+      return ""; // The step would repeat every test, also those that are not safe to repeat.
+    }
     // A schedule selects its test itself, with the earlier ones that it needs.
     options.put(Option.REPEAT, TestPlan.encode(schedule == null ? tests : List.of()));
     return origin.suite.commandFor(new TestSuite.Selection(classesOf(tests, origin), options));
@@ -188,17 +193,19 @@ final class Discoveries {
         .toList();
   }
 
-  /** Returns no class if a test is not in one, so that a build selects all. */
+  /**
+   * Returns no class if the build must keep its own selection. A selection by name replaces the
+   * suite files of TestNG with their parameters, and the filters that only a runner applies.
+   */
   private static List<String> classesOf(List<String> tests, OrdinaryRun origin) {
     Set<String> classes = new TreeSet<>();
     for (String test : tests) {
       TestClass type = Objects.requireNonNull(origin.classOf(test));
-      TestSelection selection = origin.selections.of(type.launch, List.of(type.name));
-      classes.addAll(selection.containers());
-      selection.suiteSetUps().forEach(setUp -> classes.addAll(setUp.containers()));
+      if (type.needsSelectionOfBuild()) {
+        return List.of();
+      }
+      classes.addAll(origin.selections.of(type.launch, List.of(type.name)).containers());
     }
-    return classes.stream().anyMatch(name -> name.startsWith("["))
-        ? List.of()
-        : List.copyOf(classes);
+    return List.copyOf(classes);
   }
 }

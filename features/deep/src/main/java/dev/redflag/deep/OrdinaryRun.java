@@ -197,6 +197,7 @@ final class OrdinaryRun {
     Set<TestClass> indivisible = new HashSet<>();
     classOf.forEach(
         (test, type) -> {
+          type.isUnskippable |= unskippable.contains(test);
           if (leftOut.containsKey(test) && unskippable.contains(test)) {
             indivisible.add(type);
           } else if (!passed.contains(test)) {

@@ -41,6 +41,9 @@ final class TestClass {
   /** The tests that only their own engine can run. */
   final Set<String> ofOtherEngine = new HashSet<>();
 
+  /** Whether the agent cannot make the runner leave out one of the tests. */
+  boolean isUnskippable;
+
   long setUpMillis;
   long longestSetUp;
 
@@ -54,6 +57,16 @@ final class TestClass {
     this.name = name;
     this.launch = launch;
     this.engine = engine;
+  }
+
+  /**
+   * Returns true if a build that is given the name may run the class with other tests or settings.
+   */
+  boolean needsSelectionOfBuild() {
+    return launch.framework() == Framework.TESTNG
+        || engine.equals("testng")
+        || name.startsWith("[")
+        || isUnskippable;
   }
 
   /** Returns the time from the start of a JVM to that of the first test. */

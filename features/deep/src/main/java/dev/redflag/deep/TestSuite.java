@@ -10,7 +10,8 @@ public interface TestSuite {
   /**
    * The tests that a printed command runs.
    *
-   * @param classes the outermost classes that a build tool must select; empty for all
+   * @param classes the outermost classes that a build tool may select by name; empty if the build
+   *     must keep its own selection
    * @param options the options to add, which also select the tests inside those classes; a flag has
    *     the value {@code true}
    */

@@ -2,6 +2,7 @@ package dev.redflag.deep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
@@ -11,13 +12,16 @@ import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.report.text.RunText;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -212,7 +216,7 @@ class AnswerTest {
         new Run(new Tool("0", "", ""), List.of(), Coverage.NONE)
             .withRehearsals(new Rehearsals(List.of(), List.of(race), List.of(), List.of()));
 
-    assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
+    assertThat(new Answer(run, FailurePolicy.ALL, result -> "mvn verify").text(List.of()))
         .containsSubsequence(
             "1. Suspected: ", "only suspected, because a lock was held.", "Repeat:");
   }
@@ -223,8 +227,66 @@ class AnswerTest {
     Finding race = finding(Finding.Kind.FIELD, "Cart.total", doubt, "Cart.add", "Cart.add");
     Run run = new Run(new Tool("0", "", ""), List.of(race), Coverage.NONE);
 
-    assertThat(new Answer(run, FailurePolicy.ALL, result -> "").text(List.of()))
+    assertThat(new Answer(run, FailurePolicy.ALL, result -> "mvn verify").text(List.of()))
         .containsSubsequence("1. Suspected: Cart.total", doubt, "Repeat:");
+  }
+
+  private static Run runWith(Finding... findings) {
+    return new Run(new Tool("0", "", ""), List.of(findings), Coverage.NONE);
+  }
+
+  private static Finding raceOn(String variable) {
+    return finding(Finding.Kind.FIELD, variable, "Only a guess.", "Cart.add", "Cart.add");
+  }
+
+  private static final Answer.Origins GUESS =
+      new Answer.Origins() {
+        @Override
+        public String commandFor(Result result) {
+          return "mvn verify -Dredflag.threadSafe=Cart";
+        }
+
+        @Override
+        public String guessedClassOf(Result result) {
+          return "Cart";
+        }
+      };
+
+  @Test
+  void theCommandOfAGuessedSharingSaysThatItAssumesTheGuess() {
+    assertThat(new Answer(runWith(raceOn("Cart.total")), FailurePolicy.ALL, GUESS).text(List.of()))
+        .containsSubsequence("takes the guess for a fact.", "Repeat: mvn verify");
+  }
+
+  @Test
+  void anEntryWithoutASafeCommandPrintsNone() {
+    assertThat(
+            new Answer(runWith(raceOn("Cart.total")), FailurePolicy.ALL, result -> "")
+                .text(List.of()))
+        .contains("1. Suspected: Cart.total")
+        .doesNotContain("Repeat:");
+  }
+
+  private static String lastLinesOf(Run run) {
+    return new RunText(run, FailurePolicy.ALL)
+        .summaryAfter(
+            new Answer(run, FailurePolicy.ALL, GUESS).digest(List.of(), List.of()), "1 JVM");
+  }
+
+  @Test
+  void theLastLinesHaveOneCount() {
+    assertThat(lastLinesOf(runWith(raceOn("Cart.total")))).isEqualTo("Redflag: 1 finding in 1 JVM");
+    assertThat(lastLinesOf(runWith(raceOn("Cart.total"), raceOn("Cart.items"))).lines())
+        .containsExactly(
+            "Redflag: the next line counts findings, not entries. The report lists each finding.",
+            "Redflag: 2 findings in 1 JVM");
+  }
+
+  @Test
+  void anUnsupportedLibraryIsNamed() {
+    Run run = runWith().withNotice(Notice.Kind.WARNING, Library.MYBATIS.unsupported() + ".");
+    assertThat(new Answer(run, FailurePolicy.ALL, GUESS).text(List.of()))
+        .containsSubsequence("Not checked:", "this version of MyBatis");
   }
 
   @Test

@@ -22,8 +22,9 @@ final class BuildCommand {
   }
 
   /**
-   * Returns the command that runs the tests of some classes, or of all if none is named. Any
-   * command other than a build tool's stays as it is, and only the agent selects the tests.
+   * Returns a command that reaches the tests of some classes, or all if none is named. It keeps the
+   * build's own selection, from which the agent takes its tests: Surefire's {@code -Dtest} would
+   * replace suite files and filters that only the POM knows.
    */
   static List<String> onlyTesting(List<String> command, List<String> classes) {
     if (BuildToolRun.isGradle(command)) {
@@ -43,20 +44,7 @@ final class BuildCommand {
     boolean isOfFailsafe =
         hasVerified && classes.stream().allMatch(name -> name.matches(FAILSAFE_CLASS));
     words.add(isOfFailsafe ? "verify" : "test");
-    if (classes.isEmpty()) {
-      return words;
-    }
-    words.removeIf(word -> word.matches("-D(it\\.)?test=.*"));
-    String names = String.join(",", classes);
-    return concat(
-        words,
-        isOfFailsafe
-            ? List.of(
-                "-Dtest=None",
-                "-Dit.test=" + names,
-                "-Dsurefire.failIfNoSpecifiedTests=false",
-                "-Dfailsafe.failIfNoSpecifiedTests=false")
-            : List.of("-Dtest=" + names, "-Dsurefire.failIfNoSpecifiedTests=false"));
+    return words;
   }
 
   /** Returns the program, its options, and those of its tasks or goals that a test accepts. */

@@ -12,8 +12,8 @@ class BuildCommandTest {
       delimiter = '|',
       textBlock =
           """
-          mvn -o -s own.xml clean deploy -Dtest=*   | a.BTest | mvn -o -s own.xml test -Dtest=a.BTest -Dsurefire.failIfNoSpecifiedTests=false
-          ./mvnw -pl core install jib:build         | a.BIT   | ./mvnw -pl core verify -Dtest=None -Dit.test=a.BIT -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
+          mvn -o -s own.xml clean deploy -Dtest=*   | a.BTest | mvn -o -s own.xml -Dtest=* test
+          ./mvnw -pl core install jib:build         | a.BIT   | ./mvnw -pl core verify
           gradle --offline :a:test publish -x lint  | a.BTest | gradle --offline :a:test -x lint
           ./gradlew build publish                   | a.BTest | ./gradlew check
           java -jar junit.jar execute               | a.BTest | java -jar junit.jar execute

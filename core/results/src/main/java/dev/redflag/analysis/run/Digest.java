@@ -27,7 +27,7 @@ public record Digest(
    * @param id the id of the result that stands for it
    * @param label the strength of its evidence
    * @param location a stack frame of the project; may be empty
-   * @param command what repeats it in a shell
+   * @param command what repeats it in a shell; may be empty
    */
   public record Entry(
       String id,
@@ -58,7 +58,9 @@ public record Digest(
         lines.add(indent + "at " + entry.location);
       }
       entry.sentences.forEach(sentence -> lines.add(indent + sentence));
-      lines.add(indent + "Repeat: " + entry.command);
+      if (!entry.command.isEmpty()) {
+        lines.add(indent + "Repeat: " + entry.command);
+      }
     }
     lines.addAll(remarks);
     lines.add("");

@@ -26,9 +26,12 @@ final class DigestSection {
         html.markup("<div><code>at ").text(entry.location()).markup("</code></div>\n");
       }
       html.element("div", String.join(" ", entry.sentences()));
-      html.markup("<div>Repeat: <code style=\"user-select: all\">")
-          .text(entry.command())
-          .markup("</code></div></li>\n");
+      if (!entry.command().isEmpty()) {
+        html.markup("<div>Repeat: <code style=\"user-select: all\">")
+            .text(entry.command())
+            .markup("</code></div>");
+      }
+      html.markup("</li>\n");
     }
     html.markup("</ol>\n");
     for (String remark : digest.remarks()) {

@@ -2,6 +2,7 @@ package dev.redflag.deep.agent;
 
 import com.google.gson.Gson;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
+import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.launch.TestSelection;
@@ -11,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -74,9 +76,15 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
    * Returns the value of the option {@code repeat} for some tests, or for all if there are none.
    */
   public static String encode(Collection<String> tests) {
+    List<String> names = new ArrayList<>();
+    String type = "";
+    for (String test : tests) { // A test of the same class as the one before it omits that name.
+      names.add(test.startsWith(type + '#') ? test.substring(type.length()) : test);
+      type = TestId.classOf(test);
+    }
     return tests.isEmpty()
         ? ALL
-        : tests.stream()
+        : names.stream()
             .map(
                 test ->
                     URLEncoder.encode(test, StandardCharsets.UTF_8)
@@ -88,10 +96,14 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
   /** Returns the plan that a value of the option {@code repeat} stands for. */
   static TestPlan ofCommand(String value) {
     Map<String, Long> tests = new TreeMap<>();
+    String type = "";
     for (String test : value.equals(ALL) ? new String[0] : value.split(":", -1)) {
       // A stray percent sign stays, and then matches no test.
       String escaped = test.replace("/", "%23").replaceAll("%(?!\\p{XDigit}{2})", "%25");
-      tests.put(URLDecoder.decode(escaped, StandardCharsets.UTF_8), Long.MAX_VALUE);
+      String name = URLDecoder.decode(escaped, StandardCharsets.UTF_8);
+      name = name.startsWith("#") ? type + name : name;
+      type = TestId.classOf(name);
+      tests.put(name, Long.MAX_VALUE);
     }
     return new TestPlan(tests, null);
   }

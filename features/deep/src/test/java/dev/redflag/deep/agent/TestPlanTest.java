@@ -20,6 +20,13 @@ class TestPlanTest {
   }
 
   @Test
+  void aPrintedCommandNamesEachClassOnce() {
+    List<String> tests = List.of("a.B#c", "a.B#d", "a.BC#e", "a.BC#f");
+    assertThat(TestPlan.encode(tests)).isEqualTo("a.B/c:/d:a.BC/e:/f");
+    assertThat(TestPlan.ofCommand(TestPlan.encode(tests)).lastStarts()).containsOnlyKeys(tests);
+  }
+
+  @Test
   void aClassMayStartUntilItsLastTestMay() {
     TestPlan plan = new TestPlan(Map.of("a.B#c", 5L, "a.B$In#d", 7L, "a.BC#e", 9L), null);
     assertThat(Stream.of("a.B", "a.B$In", "a.B#c[1]", "a.B#other", "a.C").map(plan::lastStartOf))
