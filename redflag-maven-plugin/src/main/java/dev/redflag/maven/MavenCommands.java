@@ -80,8 +80,7 @@ final class MavenCommands {
                   "test", "None", "it.test", classes, "failsafe.failIfNoSpecifiedTests", "false"));
     }
     if (!classes.isEmpty() && (hasOthers || !isUnit)) {
-      properties.putAll(
-          Map.of("surefire.failIfNoSpecifiedTests", "false", "failIfNoTests", "false"));
+      properties.put("surefire.failIfNoSpecifiedTests", "false");
     }
     words.addAll(CommandProperties.of("-D", properties));
     Set<String> dropped = new HashSet<>(OF_DEEP);
