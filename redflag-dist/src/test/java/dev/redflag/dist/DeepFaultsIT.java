@@ -178,6 +178,16 @@ class DeepFaultsIT {
   }
 
   @Test
+  void aKeyThatOnlyProductionHasMakesAnExtraRowSuspected() throws IOException {
+    assumeTrue(tool.equals(SmallProject.MAVEN));
+    Sample clubs = Maven.withPlugin("clubs");
+    clubs.write("db/production.sql", "alter table guest add constraint one unique (name);");
+
+    assertThat(Maven.run(clubs, "verify", "-Dredflag.rows", "-Dtest=ClubTest#enrols").passed())
+        .contains("production.sql declares a unique key");
+  }
+
+  @Test
   void quarkus1IsRehearsed() throws IOException {
     assumeTrue(tool.equals(SmallProject.MAVEN));
     SmallProject project = new SmallProject(tool, JUPITER);

@@ -1,5 +1,6 @@
 package dev.redflag.rows;
 
+import dev.redflag.agent.context.EntryMethod;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
@@ -22,10 +23,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One rehearsal of one call: what its executions need to know, and the races that it reports. */
@@ -40,6 +43,7 @@ final class RehearsedCall implements Execution.Subject {
       Rounds rounds,
       RehearsedThreads threads,
       JdbcGate gate,
+      SchemaScripts scripts,
       Collection<String> threadLocalOwners,
       boolean showsValues) {}
 
@@ -136,15 +140,20 @@ final class RehearsedCall implements Execution.Subject {
     }
     boolean constraintHelps =
         race.pattern() == RowPattern.EXTRA_ROW || race.pattern() == RowPattern.DUPLICATE_VALUE;
+    String script = "";
     if (constraintHelps
         && race.cause().fix().contains("unique")
         && setting.gate.hasGeneratedSchema()) {
       notes.add(GENERATED_SCHEMA);
+      script = Hidden.get(() -> scriptWithKey(race), "");
     }
     String doubt =
         group.mockedLock == null
             ? call.doubt()
             : "the test mocks " + group.mockedLock + ", which may take a lock in production";
+    if (doubt == null && !script.isEmpty()) {
+      doubt = script + " declares a unique key that the test's generated schema may lack";
+    }
     return new RowRace(
         call.name(),
         race.table(),
@@ -156,6 +165,15 @@ final class RehearsedCall implements Execution.Subject {
         race.cause(),
         race.doubt() == null ? doubt : race.doubt(),
         null);
+  }
+
+  private String scriptWithKey(Race race) {
+    String queries =
+        race.steps().stream()
+            .map(RowRace.Step::sql)
+            .filter(sql -> sql.regionMatches(true, 0, "select", 0, "select".length()))
+            .collect(Collectors.joining(" "));
+    return Objects.toString(setting.scripts.withKeyOf(race.table(), queries), "");
   }
 
   @Override
@@ -195,6 +213,7 @@ final class RehearsedCall implements Execution.Subject {
         .walk(
             frames ->
                 frames
+                    .filter(EntryMethod.outsideAdvice(frame -> roles.isMain(frame.getClassName())))
                     .filter(
                         frame ->
                             roles.isWrittenMain(frame.getClassName()) && frame.getLineNumber() > 0)

@@ -22,6 +22,7 @@ import dev.redflag.twins.round.Rounds;
 import dev.redflag.twins.shared.CodeRoles;
 import dev.redflag.twins.shared.Hidden;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.redflag.RowHook;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,7 +57,13 @@ public final class RowMode implements Feature {
     Rehearser rehearser =
         new Rehearser(
             options,
-            new RehearsedCall.Setting(rounds, threads, gate, threadLocalOwners, options.values()),
+            new RehearsedCall.Setting(
+                rounds,
+                threads,
+                gate,
+                new SchemaScripts(Path.of("")),
+                threadLocalOwners,
+                options.values()),
             stacks,
             log,
             writers,

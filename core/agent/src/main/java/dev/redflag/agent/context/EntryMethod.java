@@ -26,8 +26,23 @@ public record EntryMethod(String name, boolean isInCommit) {
 
   /** Returns the outermost method of main code on this thread's stack, up to its first caller. */
   public static EntryMethod ofCurrentThread(Namer namer, Predicate<StackFrame> isCaller) {
+    Predicate<StackFrame> isMain =
+        frame -> namer.nameOf(frame.getDeclaringClass(), frame.getMethodName()) != null;
     return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(frames -> find(frames, namer, isCaller));
+        .walk(frames -> find(frames.filter(outsideAdvice(isMain)), namer, isCaller));
+  }
+
+  /**
+   * Returns a filter for one stack, from its top. It drops the frames of aspects and interceptors,
+   * which only pass a call on by asking a library to {@code proceed}.
+   */
+  public static Predicate<StackFrame> outsideAdvice(Predicate<StackFrame> isMain) {
+    boolean[] isAdvice = {false};
+    return frame -> {
+      boolean wasAdvice = isAdvice[0];
+      isAdvice[0] = frame.getMethodName().equals("proceed") && !isMain.test(frame);
+      return !wasAdvice;
+    };
   }
 
   private static EntryMethod find(
