@@ -177,6 +177,9 @@ public final class DeepRun implements AutoCloseable {
     for (DeepStep step : DeepStep.values()) {
       if (obstacleTo(step, run) == null && !repeater.isStopped()) {
         repeater.add(step, run);
+        if (step == DeepStep.TWINS) {
+          run.repeatable().forEach(type -> omissions.addOfOtherEngine(type.ofOtherEngine));
+        }
       }
     }
     return run;

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -30,11 +31,17 @@ final class Omissions {
   private final Map<Reason, Set<String>> tests =
       new TreeMap<>(Comparator.comparing(Reason::clause));
 
+  private final Set<String> ofOtherEngines = new TreeSet<>();
   private final Set<Gap> others = new LinkedHashSet<>();
 
   /** Notes a test, or a class whose tests never started. */
   synchronized void addNotRepeated(String name, Reason reason) {
     tests.computeIfAbsent(reason, key -> new TreeSet<>()).add(name);
+  }
+
+  /** Notes tests that only their own engine can run. */
+  synchronized void addOfOtherEngine(Set<String> names) {
+    ofOtherEngines.addAll(names);
   }
 
   synchronized void add(Gap gap) {
@@ -55,6 +62,14 @@ final class Omissions {
                         + names.apply(some)
                         + ". "
                         + reason.advice)));
+    if (!ofOtherEngines.isEmpty()) {
+      gaps.add(
+          new Gap(
+              ofOtherEngines.size(),
+              "twins and exploration do not support the engine of %s: %s. Only tests of JUnit and TestNG get those steps."
+                  .formatted(
+                      Plural.of(ofOtherEngines.size(), "test"), names.apply(ofOtherEngines))));
+    }
     gaps.addAll(others);
     return gaps;
   }

@@ -223,9 +223,12 @@ record RepetitionResult(
             origin.testsOf(TestPlan.keyOf(remark.name())).stream()
                 .filter(test -> missed.get(test) == miss && !remark.reason().isEmpty())
                 .forEach(test -> details.putIfAbsent(test, remark.reason()));
-    lines.stream()
-        .filter(line -> line.kind() == TestLog.Kind.STOPPED)
-        .forEach(line -> add.accept(Miss.HUNG, new Remark(line.subject(), line.value())));
+    for (TestLog.Line line : lines) {
+      Miss miss = missOf(line.kind());
+      if (miss != null && (miss == Miss.HUNG || line.kind() == TestLog.Kind.HOST)) {
+        add.accept(miss, new Remark(line.subject(), line.value()));
+      }
+    }
     if (twins != null) {
       twins.notTwinned().forEach(remark -> add.accept(Miss.NOT_TWINNED, remark));
     }

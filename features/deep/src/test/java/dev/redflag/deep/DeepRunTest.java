@@ -603,6 +603,28 @@ class DeepRunTest {
   }
 
   @Test
+  void theTestsOfAnotherEngineAreCountedAsLeftOut() throws Exception {
+    passed("Spec#a", 0, "OTHER_ENGINE ", "ENTERED 1");
+    passed("B#b", 0, "ENTERED 2");
+
+    execute(Map.of());
+
+    assertThat(answer)
+        .contains("Twins finished 1 of 1 test.", "do not support the engine of 1 test: Spec#a.");
+  }
+
+  @Test
+  void aRefusedHostIsNamed() throws Exception {
+    passed("A#a", 0, "ENTERED 1");
+    passed("B#b", 0, "ENTERED 2");
+    outcome = test -> test.equals("A#a") ? "HOST\tA#a\tzones.example" : "PASSED\tB#b\t1 0";
+
+    execute(Map.of());
+
+    assertThat(answer).contains("(zones.example): A#a. Name a safe host");
+  }
+
+  @Test
   void theUsersOwnLimitOfASearchStays() throws Exception {
     passed("A#a", 0, "CONCURRENT 1");
     reported = searched("A#a", ExploredTest.Stopped.TIME);
