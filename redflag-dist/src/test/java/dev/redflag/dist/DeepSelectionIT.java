@@ -172,6 +172,22 @@ class DeepSelectionIT {
     assertRepeatWipesOnlyScratch(project, project.run("deep").failed());
   }
 
+  @Test
+  void aTestOfTwoExecutionsCountsOnce() throws IOException {
+    assumeTrue(tool.equals(SmallProject.MAVEN));
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.configure(
+        """
+        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version><executions>
+          <execution><id>again</id><goals><goal>test</goal></goals></execution>
+        </executions></plugin>
+        """,
+        "");
+    project.test("class SumsTest { @Test void adds() { Sums.twice(1); } }");
+
+    assertThat(project.run("deep").passed()).contains("had 1 test, of which 1 may be repeated");
+  }
+
   private static void assertRepeatWipesOnlyScratch(SmallProject project, String log)
       throws IOException {
     String repeat = SmallProject.repeatsIn(log).get(0);

@@ -267,9 +267,15 @@ public final class DeepRun implements AutoCloseable {
   /** Returns the answer for the console and the report, given the results of {@link #addTo}. */
   public Digest answer(Run all, FailurePolicy policy, String scanCommand) {
     List<String> coverage = new ArrayList<>();
-    int tests = suites.stream().mapToInt(OrdinaryRun::countTests).sum();
+    // Two executions of a build may run the same test.
+    long tests = suites.stream().flatMap(suite -> suite.tests().stream()).distinct().count();
     if (tests > 0) {
-      int repeatable = tests - suites.stream().mapToInt(suite -> suite.leftOut.size()).sum();
+      long repeatable =
+          suites.stream()
+              .flatMap(
+                  suite -> suite.tests().stream().filter(test -> !suite.leftOut.containsKey(test)))
+              .distinct()
+              .count();
       coverage.add(
           "the ordinary run had %s, of which %d may be repeated."
               .formatted(Plural.of(tests, "test"), repeatable));

@@ -311,6 +311,10 @@ final class OrdinaryRun {
     return kinds.contains(kind);
   }
 
+  Set<String> tests() {
+    return classOf.keySet();
+  }
+
   int countTests() {
     return classOf.size();
   }
