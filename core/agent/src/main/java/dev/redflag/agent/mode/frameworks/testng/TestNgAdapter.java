@@ -131,11 +131,11 @@ public final class TestNgAdapter implements FrameworkAdapter {
         && features.tracker.start(t, t, new TestNgNode(result), TestNgNode.nameOf(result), false);
   }
 
-  /** Early versions of TestNG 6 clear the current result before they set its status. */
+  /** Early versions of TestNG 6 clear the current result before they complete it. */
   private static boolean awaitsItsStatus(@Nullable TestNode running)
       throws ReflectiveOperationException {
     return running != null
-        && Reflective.declared(running.source().getClass(), "getTestContext", 0) == null
+        && Objects.equals(callAs(running.source(), RESULT, "getEndMillis"), 0L)
         && TestNgNode.isOfTest(running.source());
   }
 
