@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -148,7 +149,8 @@ class DeepSelectionIT {
     assertRepeatWipesOnlyScratch(project, project.run("deep").failed());
     if (project.isMaven()) {
       assertRepeatWipesOnlyScratch(
-          project, project.paste("redflag deep -- mvn -q test -Dredflag.skip").failed());
+          project,
+          project.paste("redflag deep -- " + String.join(" ", Maven.command("test"))).failed());
     }
   }
 
@@ -170,6 +172,39 @@ class DeepSelectionIT {
     project.test("class SumsTest { @Test void adds() { Sums.twice(1); } }");
 
     assertRepeatWipesOnlyScratch(project, project.run("deep").failed());
+  }
+
+  @Test
+  void aPrintedCommandWithoutClassesSkipsTheTestsOfOtherModules() throws IOException {
+    assumeTrue(tool.equals(SmallProject.MAVEN));
+    SmallProject project = new SmallProject(tool, TESTNG);
+    project.configureTests("", "");
+    Sample root = project.sample;
+    project.test("public class TicketsTest { @Test public void counts() { Tickets.next(); } }");
+    Files.createDirectory(root.file("app"));
+    Files.move(root.file("src"), root.file("app/src"));
+    root.write(
+        "base/src/test/java/BaseTest.java",
+        "public class BaseTest { @org.testng.annotations.Test public void runs() { System.out.println(\"BASE RAN\"); } }");
+    String module =
+        "<project><modelVersion>4.0.0</modelVersion><parent><groupId>com.acme</groupId><artifactId>lockers</artifactId><version>1</version></parent>%s</project>";
+    root.write("base/pom.xml", module.formatted("<artifactId>base</artifactId>"));
+    root.write(
+        "app/pom.xml",
+        module.formatted(
+            "<artifactId>app</artifactId><dependencies><dependency><groupId>com.acme</groupId><artifactId>base</artifactId><version>1</version></dependency></dependencies>"));
+    root.replace(
+        "pom.xml",
+        "<artifactId>lockers</artifactId>",
+        "<artifactId>lockers</artifactId><packaging>pom</packaging><modules><module>base</module><module>app</module></modules>");
+
+    String repeat = SmallProject.repeatsIn(project.run("deep").failed()).get(0);
+    assertThat(project.paste(repeat).failed())
+        .contains("com.acme.Tickets.last")
+        .doesNotContain("BASE RAN");
+
+    root.replace("app/src/main/java/com/acme/Tickets.java", "int next", "synchronized int next");
+    project.paste(repeat).passed();
   }
 
   @Test

@@ -58,7 +58,11 @@ final class TestNgTwins implements TwinAdapter.Part {
     final Supplier<List<?>> again;
 
     Provider(Method method, @Nullable Object instance, @Nullable Object[] arguments) {
-      again = () -> SecondArguments.rowsOf(Reflective.invoke(method, instance, arguments));
+      // An iterator may read its source lazily, while the tests run.
+      again =
+          method.getReturnType().isArray()
+              ? () -> SecondArguments.rowsOf(Reflective.invoke(method, instance, arguments))
+              : List::of;
     }
   }
 
@@ -111,10 +115,7 @@ final class TestNgTwins implements TwinAdapter.Part {
         Object[] values = event.arguments()[2] instanceof Object[] given ? given : new Object[0];
         if (event.argument(0) instanceof Method method
             && TestNgNode.hasAnnotation(method, "DataProvider")) {
-          provider.set(
-              method.getReturnType().isArray()
-                  ? new Provider(method, event.arguments()[1], values)
-                  : null);
+          provider.set(new Provider(method, event.arguments()[1], values));
         }
         return TestNgAdapter.configuresSkipped(features, event)
             ? event.passed()
