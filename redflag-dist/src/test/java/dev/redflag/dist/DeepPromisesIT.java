@@ -397,7 +397,7 @@ class DeepPromisesIT {
         """);
     String repeat =
         SmallProject.repeatsIn(project.run("deep", "twins=false", "explore=false").failed()).get(0);
-    assertThat(repeat).contains("StatsTest/orders");
+    assertThat(repeat).containsPattern("StatsTest/(about:/)?orders");
     assertThat(project.paste(repeat).failed()).contains("com.acme.Stats.orders");
   }
 
