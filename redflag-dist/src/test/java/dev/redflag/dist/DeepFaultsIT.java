@@ -231,6 +231,19 @@ class DeepFaultsIT {
   }
 
   @Test
+  void aTestOfJunit4ThatFailsAsTwinsHasNotFinished() throws IOException {
+    SmallProject project = new SmallProject(tool, JUNIT4);
+    project.configureTests("", "");
+    project.main(
+        "public class Seats { static int taken; public static synchronized int take() { return ++taken; } }");
+    project.test(
+        "public class SeatsTest { @Test public void takes() { Assert.assertEquals(1, Seats.take()); } @Test public void adds() { Sums.twice(1); } }");
+
+    assertThat(project.run("deep").passed())
+        .contains("Twins finished 1 of 2 tests.", "did not finish as twins: SeatsTest#takes");
+  }
+
+  @Test
   void aTestOfTestNgThatTheAgentSkipsHasNotFailed() throws IOException {
     SmallProject project = new SmallProject(tool, TESTNG);
     project.configureTests("", "");

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
@@ -161,7 +162,7 @@ record RepetitionResult(
         .removeIf(
             miss ->
                 miss.getValue().isOfTwins()
-                    && hasFinishedVariant(miss.getKey(), lines, twinsOf(run)));
+                    && hasFinishedVariant(miss.getKey(), lines, twinsOf(run), repetition.launch));
     if (step == DeepStep.EXPLORATION && run.exploration() != null && hasEnded) {
       Set<String> explored =
           run.exploration().tests().stream()
@@ -290,15 +291,17 @@ record RepetitionResult(
 
   /** Returns true if more invocations of a test have passed than ran once without twins. */
   private static boolean hasFinishedVariant(
-      String test, List<TestLog.Line> lines, @Nullable Twinning twins) {
+      String test, List<TestLog.Line> lines, @Nullable Twinning twins, TestClass.Launch launch) {
     ToLongFunction<List<Remark>> count =
         remarks ->
             remarks.stream().filter(remark -> TestPlan.keyOf(remark.name()).equals(test)).count();
+    long alone = twins == null ? 0 : count.applyAsLong(twins.notTwinned());
+    long unfinished = twins == null ? 0 : count.applyAsLong(twins.unfinished());
+    // An excused failure is a failed assumption, which the log of JUnit 4 shows as a pass.
     long passedAlone =
-        twins == null
-            ? 0
-            : Math.max(
-                0, count.applyAsLong(twins.notTwinned()) - count.applyAsLong(twins.unfinished()));
+        launch.framework() == Framework.JUNIT4
+            ? Math.max(alone, unfinished)
+            : Math.max(0, alone - unfinished);
     return lines.stream()
             .filter(line -> line.kind() == TestLog.Kind.PASSED && line.subject().equals(test))
             .count()
