@@ -49,15 +49,14 @@ public final class ElementHooks {
   /** Checks an array load, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void readArrayInline(Object array, int index, int site, ThreadState t) {
-    int heat = SiteHeat.get(site);
-    if (needsCheck(array, index, heat, t, false)) {
-      readElement(array, index, site, t, heat);
+    if (needsCheck(array, index, SiteHeat.get(site), t, false)) {
+      readElement(array, index, site, t);
     }
   }
 
   @DontInline
-  private static void readElement(Object array, int index, int site, ThreadState t, int heat) {
-    if (HotSites.ON && heat < 0 && tryRecordCoarsely(array, index, site, t, false)) {
+  private static void readElement(Object array, int index, int site, ThreadState t) {
+    if (HotSites.isHot(site) && tryRecordCoarsely(array, index, site, t, false)) {
       return;
     }
     if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, false)) {
@@ -90,15 +89,14 @@ public final class ElementHooks {
   /** Checks an array store, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void writeArrayInline(Object array, int index, int site, ThreadState t) {
-    int heat = SiteHeat.get(site);
-    if (needsCheck(array, index, heat, t, true)) {
-      writeElement(array, index, site, t, heat);
+    if (needsCheck(array, index, SiteHeat.get(site), t, true)) {
+      writeElement(array, index, site, t);
     }
   }
 
   @DontInline
-  private static void writeElement(Object array, int index, int site, ThreadState t, int heat) {
-    if (HotSites.ON && heat < 0 && tryRecordCoarsely(array, index, site, t, true)) {
+  private static void writeElement(Object array, int index, int site, ThreadState t) {
+    if (HotSites.isHot(site) && tryRecordCoarsely(array, index, site, t, true)) {
       return;
     }
     if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, true)) {
