@@ -61,6 +61,36 @@ class DeepFaultsIT {
   }
 
   @Test
+  void aLongSearchGoesBeyondTheUsualNumberOfSchedules() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.main(
+        """
+        public class Gauge {
+          final java.util.concurrent.atomic.AtomicInteger level = new java.util.concurrent.atomic.AtomicInteger();
+          public void fill() { for (int i = 0; i < 12; i++) level.incrementAndGet(); }
+          public int read() { return level.get(); }
+        }
+        """);
+    project.test(
+        """
+        class GaugeTest {
+          @Test void readsWhileFilling() throws Exception {
+            Gauge gauge = new Gauge();
+            Thread pump = new Thread(gauge::fill);
+            pump.start();
+            int first = gauge.read(), second = gauge.read();
+            pump.join();
+            Assertions.assertFalse(!Calls.log("reads") && first == 5 && second == 9);
+          }
+        }
+        """);
+
+    assertThat(project.run("deep", "twins=false", "seed=3", "for=5m").failed())
+        .contains("GaugeTest#readsWhileFilling");
+    assertThat(project.calls()).hasSizeGreaterThan(200);
+  }
+
+  @Test
   void aBlockedSetUpCostsOnlyItsClass() throws IOException {
     SmallProject project = new SmallProject(tool, JUNIT4);
     project.configureTests("", "");

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param supported whether the detector and the mode allow exploration
  * @param schedules the number of schedules, or 0 for the default
  * @param millis the time budget of a program or of one test, or 0 for the default
+ * @param deep whether this JVM belongs to a deep run
  * @param seed the seed of the search, or null for a random one
  * @param jobs the number of JVMs that share the schedules of a program
  * @param replay the file of the only schedule to run
@@ -38,6 +39,7 @@ public record ExploreOptions(
     boolean all,
     boolean program,
     boolean worker,
+    boolean deep,
     boolean inPlace,
     boolean weakMemory,
     boolean supported,
@@ -70,6 +72,7 @@ public record ExploreOptions(
         all && replay == null,
         Options.flag(Option.EXPLORE_MAIN, texts),
         Options.flag(Option.WORKER, texts),
+        texts.containsKey(Option.DEEP),
         inPlace && replay == null,
         weakMemory,
         supported,

@@ -37,11 +37,14 @@ final class Explorations {
   private static final int SCHEDULES_IN_SUITE = 100;
   private static final long MILLIS_IN_SUITE = 10_000;
 
+  /** In a deep run, a search with more time than this ends only when it finds nothing new. */
+  private static final long LONG_SEARCH_MILLIS = 60_000;
+
   /** How many of the schedules that other tests have saved one test may use. */
   private static final int MAX_EXTRA_SCHEDULES = 400;
 
   /** Under a total time, only a test's share limits the schedules that show new orders. */
-  private static final int UNLIMITED_EXTRA_SCHEDULES = 1_000_000;
+  private static final int UNLIMITED_SCHEDULES = 1_000_000;
 
   private final Results results;
   private final ExploreOptions options;
@@ -241,12 +244,14 @@ final class Explorations {
 
   private Limits limitsOf(FoundTest test, @Nullable Share share, Set<String> stillAlive) {
     boolean inSuite = !test.isMarked();
-    int schedules = inSuite ? SCHEDULES_IN_SUITE : test.mark().schedules();
+    boolean isLong = options.deep() && options.millis() > LONG_SEARCH_MILLIS;
+    int ofSuite = isLong ? UNLIMITED_SCHEDULES : SCHEDULES_IN_SUITE;
+    int schedules = inSuite ? ofSuite : test.mark().schedules();
     boolean exact = options.schedules() > 0 || (!inSuite && schedules != SCHEDULES_OF_MARKED_TEST);
     int extra = (int) Math.max(0, Math.min(savedSchedules, MAX_EXTRA_SCHEDULES));
     long millis = (inSuite && options.millis() == 0) ? MILLIS_IN_SUITE : options.millis();
     if (share != null) {
-      extra = UNLIMITED_EXTRA_SCHEDULES;
+      extra = UNLIMITED_SCHEDULES;
       millis =
           options.millis() == 0
               ? share.searchMillis()
