@@ -98,7 +98,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    if (HotSites.use(site) && tryStore(t, target, slot, site, write, false)) {
+    if (HotSites.use(t, site) && tryStore(t, target, slot, site, write, false)) {
       return true;
     }
     return counts(t) == null

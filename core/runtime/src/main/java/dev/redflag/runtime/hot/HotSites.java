@@ -8,6 +8,7 @@ import dev.redflag.runtime.site.ExcusedSites;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteHeat;
 import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.thread.HotState;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.Arrays;
@@ -28,6 +29,12 @@ public final class HotSites {
   static final HotLimits LIMITS = CONFIGURED != null ? CONFIGURED : HotLimits.standard(false);
 
   private static final int REVIEW_MASK = LIMITS.dependencyUses() - 1;
+
+  /**
+   * Beyond the threshold of dependencies, a random one in this many uses counts for all. Threads
+   * would otherwise contend for the counters of the project's sites throughout each test.
+   */
+  private static final int STEP = Math.min(16, LIMITS.dependencyUses());
 
   /** The most slow paths that one call on a JDK object takes. */
   private static final int USES_PER_CALL = 4;
@@ -72,20 +79,25 @@ public final class HotSites {
 
   /** Counts a slow path of a site, and returns true if the site is hot. */
   @ForceInline
-  public static boolean use(int site) {
+  public static boolean use(ThreadState t, int site) {
     if (!ON) {
       return false;
     }
     int heat = SiteHeat.get(site);
     if (heat >= 0 && heat != COOLED) {
-      count(site, heat + 1);
+      count(t.hot, site, heat);
     }
     return heat < 0;
   }
 
   @DontInline
-  private static void count(int site, int uses) {
-    if (SiteHeat.tryReplace(site, uses - 1, uses) && (uses & REVIEW_MASK) == 0) {
+  private static void count(HotState state, int site, int heat) {
+    int step = heat < LIMITS.dependencyUses() ? 1 : STEP;
+    if (step > 1 && state.nextRandom() % step != 0) {
+      return;
+    }
+    int uses = heat + step;
+    if (SiteHeat.tryReplace(site, heat, uses) && (uses & REVIEW_MASK) == 0) {
       review(site, uses);
     }
   }

@@ -42,7 +42,7 @@ public final class WholeArrays {
       int to,
       int site,
       boolean write) {
-    boolean isHot = HotSites.use(site);
+    boolean isHot = HotSites.use(t, site);
     if (cached != null && (!HotSites.ON || cached.isDivided)) {
       return cached.isStale() ? t.arrays.shadowOf(array) : cached;
     }

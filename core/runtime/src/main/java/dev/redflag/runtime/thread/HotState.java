@@ -41,7 +41,15 @@ public final class HotState {
   /** The accesses at hot sites that the thread has made without a table of passes. */
   public int accessesWithoutPasses;
 
+  private int random;
+
   HotState() {}
+
+  /** Returns a pseudo-random number below 256. Each thread gets the same sequence. */
+  public int nextRandom() {
+    random = random * 1_664_525 + 1_013_904_223;
+    return random >>> 24;
+  }
 
   /** Begins the thread's first phase under a thread id. */
   void begin(long firstEpoch) {

@@ -38,7 +38,7 @@ public final class StateShadows {
   @ForceInline
   public static @Nullable TableShadow recordOrFind(
       ThreadState t, Object owner, boolean write, int site) {
-    boolean isHot = HotSites.use(site) && t.jdk.doubtOfReads == null;
+    boolean isHot = HotSites.use(t, site) && t.jdk.doubtOfReads == null;
     return isHot && YoungCells.tryRecord(t, owner, site, write) ? null : t.arrays.stateOf(owner);
   }
 
