@@ -31,15 +31,15 @@ public final class HotSites {
   private static final int REVIEW_MASK = LIMITS.dependencyUses() - 1;
 
   /**
-   * Beyond the threshold of dependencies, a random one in this many uses counts for all. Threads
-   * would otherwise contend for the counters of the project's sites throughout each test.
+   * Above the threshold of dependencies, uses are sampled: one in this many, chosen randomly, adds
+   * this number. Threads would otherwise contend for the project's counters throughout each test.
    */
   private static final int STEP = Math.min(16, LIMITS.dependencyUses());
 
   /** The most slow paths that one call on a JDK object takes. */
   private static final int USES_PER_CALL = 4;
 
-  /** The revisits that a hot site must have left to the table before it keeps them in the cell. */
+  /** The number of revisits after which a site keeps revisited objects in their cells. */
   private static final int REVISITS = 16 * LIMITS.period();
 
   /*
