@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Twins report what an application can do, and never run what a test has switched off. */
 class TwinDecisionsIT {
@@ -69,6 +71,15 @@ class TwinDecisionsIT {
         .containsExactlyInAnyOrder("Rates.rates", "Rates.fees", "Rates.visits");
     assertThat(result.problems(true))
         .containsExactlyInAnyOrder("Rates.sweeps", "Rates.offset", "Rates.lines");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KioskTest", "ChannelKioskTest"})
+  void aServerThatTheOtherTwinCallsWorksForBoth(String test) throws IOException {
+    Result result = run("--twins", test);
+
+    assertThat(result.stdout()).contains("The port is taken.", "1 tests successful");
+    assertThat(result.problems(false)).containsExactly("Kiosk.requests");
   }
 
   @Test

@@ -26,6 +26,9 @@ public final class Contacts {
    */
   public volatile boolean hasStrayEdges;
 
+  /** A thread of one twin has read from a socket what a thread of the other twin has written. */
+  public volatile boolean hasConnectedTwins;
+
   /** Two threads have shared a class of the project. */
   public volatile boolean sharedAClass;
 

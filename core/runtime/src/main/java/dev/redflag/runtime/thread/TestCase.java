@@ -54,6 +54,11 @@ public final class TestCase {
     return whole != this;
   }
 
+  /** Returns true if this and another part belong to different twins of one test. */
+  public boolean isOtherTwinOf(TestCase other) {
+    return isTwin() && other.isTwin() && other != this && other.whole == whole;
+  }
+
   /** Returns {@code com.acme.CartTest#adds} for a test method, or the name of a test class. */
   public String name() {
     return name;

@@ -153,11 +153,13 @@ public final class Round {
 
   /**
    * Returns true if the current thread, which one twin has started, works for the other one too.
-   * That is typical of a server that the first request starts.
+   * That is typical of a server that the first request starts, and of one with a fixed port whose
+   * second start fails without an exception.
    */
   boolean servesBoth() {
     ThreadState t = Threads.current();
     return hasOneFixture()
+        || test.contacts.hasConnectedTwins
         || (overlapped
             && t.knows(first.stepStart)
             && t.knows(second.stepStart)

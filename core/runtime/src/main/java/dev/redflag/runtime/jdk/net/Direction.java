@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.net;
 
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.TestCase;
 import org.jspecify.annotations.Nullable;
 
 /** One direction of a connection: what one socket publishes to its peer. */
@@ -13,6 +14,9 @@ final class Direction {
 
   /** Released before the sender connected; null for an accepted socket. Guarded by Connections. */
   @Nullable SyncObject connect;
+
+  /** The test that the last sending thread worked for. */
+  volatile @Nullable TestCase senderTest;
 
   /** Whether a socket sends in this direction. Guarded by Connections. */
   boolean hasSender;

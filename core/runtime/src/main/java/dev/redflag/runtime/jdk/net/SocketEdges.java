@@ -6,7 +6,9 @@ import dev.redflag.runtime.doubt.PossibleEdges;
 import dev.redflag.runtime.jdk.net.Endpoint.Link;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.TestThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ public final class SocketEdges {
     TestThreads.onSignal(t);
     Link link = Connections.of(socket);
     if (link != null) {
+      link.out().senderTest = testOf(t);
       DETECTOR.release(t, end ? link.out().end : link.out().data, EdgeKind.EDGE);
     } else if (Ports.isUnixDomain(socket)) {
       PossibleEdges.release(t, UNIX_DOMAIN);
@@ -70,12 +73,24 @@ public final class SocketEdges {
   public static void receive(ThreadState t, Object socket, boolean end) {
     Link link = Connections.of(socket);
     if (link != null) {
+      recordContact(link.in().senderTest, testOf(t));
       DETECTOR.acquire(t, link.in().data, EdgeKind.EDGE);
       if (end) {
         DETECTOR.acquire(t, link.in().end, EdgeKind.EDGE);
       }
     } else if (Ports.isUnixDomain(socket)) {
       PossibleEdges.acquire(t, UNIX_DOMAIN, "a read from a Unix domain socket");
+    }
+  }
+
+  private static @Nullable TestCase testOf(ThreadState t) {
+    Work work = t.history.work;
+    return work == null ? null : work.test();
+  }
+
+  private static void recordContact(@Nullable TestCase sender, @Nullable TestCase receiver) {
+    if (sender != null && receiver != null && sender.isOtherTwinOf(receiver)) {
+      sender.whole().contacts.hasConnectedTwins = true;
     }
   }
 }
