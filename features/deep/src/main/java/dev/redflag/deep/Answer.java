@@ -111,7 +111,8 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         case INCOMPLETE, NOTHING_CHECKED, UNUSED -> limits.add(new Gap(Gap.FAULT, notice.text()));
         case PARTIAL -> limits.add(new Gap(1, notice.text()));
         case WARNING -> {
-          if (notice.text().startsWith(Library.UNSUPPORTED)) {
+          if (notice.text().startsWith(Library.UNSUPPORTED)
+              || notice.text().startsWith(StepLedger.LOST_GUESSES)) {
             limits.add(new Gap(1, notice.text()));
           }
         }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * What has become of each test of one step. Every count is of test methods, so the counts add up.
  */
 final class StepLedger {
+  /** The start of the warning about a fault in the twins of a guessed sharing. */
+  static final String LOST_GUESSES = DeepStep.SHARING.noun + " may have missed results: ";
+
   private final DeepStep step;
   private final Set<String> planned = new TreeSet<>();
   private final Set<String> finished = new HashSet<>();
@@ -47,6 +50,16 @@ final class StepLedger {
 
   static Notice broken(DeepStep step, String cause) {
     return new Notice(Notice.Kind.INCOMPLETE, "the step " + step.noun + " broke: " + cause);
+  }
+
+  /**
+   * Returns the notice of a JVM that may have lost a finding. No result of a guessed sharing fails
+   * the run, so the loss of one does not either.
+   */
+  static Notice incomplete(DeepStep step, String cause) {
+    return step == DeepStep.SHARING
+        ? new Notice(Notice.Kind.WARNING, LOST_GUESSES + cause)
+        : broken(step, cause);
   }
 
   void plan(List<ClassTask> tasks) {

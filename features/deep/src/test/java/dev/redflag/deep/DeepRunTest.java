@@ -358,6 +358,23 @@ class DeepRunTest {
     assertThat(optionsByStep.get("twins")).containsKeys(Option.DEADLOCKS, Option.ATOMICITY);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLossOfFindingsFailsTheRunUnlessTheyWouldRestOnAGuess(boolean isGuess) throws Exception {
+    log.add("HOLDER\tcom.acme.Notes\t7");
+    passed("A#a", 0, "ENTERED 7");
+    Run lossy = NOTHING.withNotice(Notice.Kind.INCOMPLETE, "the heap had no room.");
+    report = options -> options.containsKey(Option.THREAD_SAFE) == isGuess ? lossy : NOTHING;
+    Run run = execute(Map.of());
+    assertThat(Verdict.of(run, FailurePolicy.ALL))
+        .isEqualTo(isGuess ? Verdict.CLEAN : Verdict.INCOMPLETE);
+    assertThat(answer)
+        .contains(
+            isGuess
+                ? "Twins with shared classes may have missed results: the heap had no room."
+                : "The step twins broke: the heap had no room.");
+  }
+
   @Test
   void anEffectOfASetUpKeepsItsClassAndItsNestedClassesFromRepetition() throws Exception {
     Stream.of("A#a", "A$In#b", "AB#c").forEach(test -> passed(test, 0));
