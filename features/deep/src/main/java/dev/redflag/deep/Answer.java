@@ -111,9 +111,10 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         case INCOMPLETE, NOTHING_CHECKED, UNUSED -> limits.add(new Gap(Gap.FAULT, notice.text()));
         case PARTIAL -> limits.add(new Gap(1, notice.text()));
         case WARNING -> {
-          if (notice.text().startsWith(Library.UNSUPPORTED)
-              || notice.text().startsWith(StepLedger.LOST_GUESSES)) {
+          if (notice.text().startsWith(Library.UNSUPPORTED)) {
             limits.add(new Gap(1, notice.text()));
+          } else if (notice.text().contains(Notice.NO_ROOM)) {
+            limits.add(new Gap(Gap.UNCOUNTED, notice.text()));
           }
         }
         default -> {}

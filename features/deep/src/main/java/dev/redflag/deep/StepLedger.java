@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * What has become of each test of one step. Every count is of test methods, so the counts add up.
  */
 final class StepLedger {
-  /** The start of the warning about a fault in the twins of a guessed sharing. */
-  static final String LOST_GUESSES = DeepStep.SHARING.noun + " may have missed results: ";
-
   private final DeepStep step;
   private final Set<String> planned = new TreeSet<>();
   private final Set<String> finished = new HashSet<>();
@@ -53,12 +50,12 @@ final class StepLedger {
   }
 
   /**
-   * Returns the notice of a JVM that may have lost a finding. No result of a guessed sharing fails
-   * the run, so the loss of one does not either.
+   * Returns the notice of a JVM that may have lost a finding. A full heap does not break a step:
+   * one test that provokes an {@code OutOfMemoryError} causes it, and fields are still checked.
    */
   static Notice incomplete(DeepStep step, String cause) {
-    return step == DeepStep.SHARING
-        ? new Notice(Notice.Kind.WARNING, LOST_GUESSES + cause)
+    return cause.startsWith(Notice.NO_ROOM)
+        ? new Notice(Notice.Kind.WARNING, "during the " + step.noun + ", " + cause)
         : broken(step, cause);
   }
 

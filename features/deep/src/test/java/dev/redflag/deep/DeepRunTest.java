@@ -360,19 +360,25 @@ class DeepRunTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aLossOfFindingsFailsTheRunUnlessTheyWouldRestOnAGuess(boolean isGuess) throws Exception {
+  void aFullHeapInARepetitionIsListedAndDoesNotFailTheRun(boolean isGuess) throws Exception {
     log.add("HOLDER\tcom.acme.Notes\t7");
     passed("A#a", 0, "ENTERED 7");
-    Run lossy = NOTHING.withNotice(Notice.Kind.INCOMPLETE, "the heap had no room.");
+    Run lossy = NOTHING.withNotice(Notice.Kind.INCOMPLETE, Notice.NO_ROOM + ".");
     report = options -> options.containsKey(Option.THREAD_SAFE) == isGuess ? lossy : NOTHING;
-    Run run = execute(Map.of());
-    assertThat(Verdict.of(run, FailurePolicy.ALL))
-        .isEqualTo(isGuess ? Verdict.CLEAN : Verdict.INCOMPLETE);
+    assertThat(Verdict.of(execute(Map.of()), FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
     assertThat(answer)
         .contains(
-            isGuess
-                ? "Twins with shared classes may have missed results: the heap had no room."
-                : "The step twins broke: the heap had no room.");
+            "Not checked:\n  During the twins"
+                + (isGuess ? " with shared classes" : "")
+                + ", the heap had no room");
+  }
+
+  @Test
+  void anyOtherLossOfFindingsInARepetitionFailsTheRun() throws Exception {
+    passed("A#a", 0);
+    reported = NOTHING.withNotice(Notice.Kind.INCOMPLETE, "an internal error occurred.");
+    assertThat(Verdict.of(execute(Map.of()), FailurePolicy.ALL)).isEqualTo(Verdict.INCOMPLETE);
+    assertThat(answer).contains("The step twins broke: an internal error occurred.");
   }
 
   @Test
