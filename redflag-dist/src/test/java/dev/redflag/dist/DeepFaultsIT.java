@@ -61,6 +61,28 @@ class DeepFaultsIT {
   }
 
   @Test
+  void aTestThatFillsTheHeapIsNotRepeated() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.configureTests("<argLine>-Xmx128m</argLine>", "maxHeapSize = '128m'");
+    project.test(
+        """
+        class ShopTest {
+          @Test void asksForTooMuch() throws IOException {
+            Calls.log("asks");
+            try { Assertions.assertNull(new long[1 << 27]); } catch (OutOfMemoryError expected) { }
+          }
+          @Test void collects() { System.gc(); Sums.twice(1); }
+        }
+        """);
+
+    assertThat(project.run("deep").passed())
+        .contains(
+            "Not repeated, because they fill the heap: ShopTest#asksForTooMuch.",
+            "Twins finished 1 of 1 test.");
+    assertThat(project.calls()).hasSize(1);
+  }
+
+  @Test
   void aLongSearchGoesBeyondTheUsualNumberOfSchedules() throws IOException {
     SmallProject project = new SmallProject(tool, JUPITER);
     project.main(

@@ -113,8 +113,6 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         case WARNING -> {
           if (notice.text().startsWith(Library.UNSUPPORTED)) {
             limits.add(new Gap(1, notice.text()));
-          } else if (notice.text().contains(Notice.NO_ROOM)) {
-            limits.add(new Gap(Gap.UNCOUNTED, notice.text()));
           }
         }
         default -> {}

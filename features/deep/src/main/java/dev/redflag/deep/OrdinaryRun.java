@@ -150,6 +150,9 @@ final class OrdinaryRun {
           case UNSELECTABLE ->
               new Reason("Redflag cannot run them without tests that the build may exclude", ALONE);
           case PROCESS -> new Reason("they start a process", ALONE);
+          case FULL_HEAP ->
+              new Reason(
+                  "they fill the heap", "If they do not mean to, give the tests a larger -Xmx.");
           case HOST -> new Reason("they write to an address outside loopback", adviceForHosts);
           case FILE ->
               new Reason(

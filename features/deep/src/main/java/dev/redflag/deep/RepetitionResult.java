@@ -335,7 +335,7 @@ record RepetitionResult(
     List<Notice> notices = new ArrayList<>();
     for (Notice notice : run.notices()) {
       if (notice.kind() == Notice.Kind.INCOMPLETE) {
-        notices.add(StepLedger.incomplete(reached, notice.text()));
+        notices.add(StepLedger.broken(reached, notice.text()));
       } else if (notice.kind() == Notice.Kind.WARNING && step != DeepStep.SHARING) {
         notices.add(notice);
       }

@@ -49,16 +49,6 @@ final class StepLedger {
     return new Notice(Notice.Kind.INCOMPLETE, "the step " + step.noun + " broke: " + cause);
   }
 
-  /**
-   * Returns the notice of a JVM that may have lost a finding. A full heap does not break a step:
-   * one test that provokes an {@code OutOfMemoryError} causes it, and fields are still checked.
-   */
-  static Notice incomplete(DeepStep step, String cause) {
-    return cause.startsWith(Notice.NO_ROOM)
-        ? new Notice(Notice.Kind.WARNING, "during the " + step.noun + ", " + cause)
-        : broken(step, cause);
-  }
-
   void plan(List<ClassTask> tasks) {
     tasks.forEach(task -> planned.addAll(task.waiting));
   }

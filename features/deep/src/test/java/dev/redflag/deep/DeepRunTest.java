@@ -358,29 +358,6 @@ class DeepRunTest {
     assertThat(optionsByStep.get("twins")).containsKeys(Option.DEADLOCKS, Option.ATOMICITY);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aFullHeapInARepetitionIsListedAndDoesNotFailTheRun(boolean isGuess) throws Exception {
-    log.add("HOLDER\tcom.acme.Notes\t7");
-    passed("A#a", 0, "ENTERED 7");
-    Run lossy = NOTHING.withNotice(Notice.Kind.INCOMPLETE, Notice.NO_ROOM + ".");
-    report = options -> options.containsKey(Option.THREAD_SAFE) == isGuess ? lossy : NOTHING;
-    assertThat(Verdict.of(execute(Map.of()), FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
-    assertThat(answer)
-        .contains(
-            "Not checked:\n  During the twins"
-                + (isGuess ? " with shared classes" : "")
-                + ", the heap had no room");
-  }
-
-  @Test
-  void anyOtherLossOfFindingsInARepetitionFailsTheRun() throws Exception {
-    passed("A#a", 0);
-    reported = NOTHING.withNotice(Notice.Kind.INCOMPLETE, "an internal error occurred.");
-    assertThat(Verdict.of(execute(Map.of()), FailurePolicy.ALL)).isEqualTo(Verdict.INCOMPLETE);
-    assertThat(answer).contains("The step twins broke: an internal error occurred.");
-  }
-
   @Test
   void anEffectOfASetUpKeepsItsClassAndItsNestedClassesFromRepetition() throws Exception {
     Stream.of("A#a", "A$In#b", "AB#c").forEach(test -> passed(test, 0));

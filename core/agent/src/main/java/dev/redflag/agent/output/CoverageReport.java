@@ -4,7 +4,6 @@ import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.FastCoverage;
-import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.suppress.Suppression;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -108,8 +107,7 @@ public final class CoverageReport {
 
   /** Says that accesses were not checked since their shadows do not fit in the heap. */
   static String lackOfRoom() {
-    return Notice.NO_ROOM
-        + ", so "
+    return "the heap had no room for shadow memory, so "
         + ShadowRoom.unchecked()
         + " accesses to array elements and JDK objects were not checked"
         + (ShadowRoom.givenUp() > 0 ? ", and earlier accesses were forgotten" : "")

@@ -15,9 +15,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Notice(Kind kind, String text) {
-  /** The start of the notice that arrays and JDK objects went unchecked, because of a full heap. */
-  public static final String NO_ROOM = "the heap had no room for shadow memory";
-
   public Notice {
     text = Printable.wellFormed(text);
   }

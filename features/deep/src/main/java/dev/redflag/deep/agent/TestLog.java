@@ -65,6 +65,8 @@ public final class TestLog {
     PROCESS,
     /** The test, or the set-up of the class, replaced, moved or deleted this file. */
     FILE,
+    /** The heap has run out during the test. */
+    FULL_HEAP,
     /** The value is a file of the user, which no longer looks old, because it was appended to. */
     APPENDED,
     /** The value has the name of a copy, and then the report that this JVM has replaced. */

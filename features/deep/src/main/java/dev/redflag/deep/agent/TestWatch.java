@@ -34,6 +34,8 @@ final class TestWatch implements TestObserver {
    */
   record Phase(long number, String test) {}
 
+  private record Start(long time, HeapProbe heap) {}
+
   /** By mark, the flags of {@link JvmHook} since the last test ended. */
   final byte[] entered;
 
@@ -43,8 +45,8 @@ final class TestWatch implements TestObserver {
   /** A worker of exploration runs what it is asked for, and its test JVM logs the results. */
   private final boolean isWorker;
 
-  /** The start times of what is running, the outermost first. Guarded by this, like all below. */
-  private final Map<TestCase, Long> running = new LinkedHashMap<>();
+  /** The starts of what is running, the outermost first. Guarded by this, like all below. */
+  private final Map<TestCase, Start> running = new LinkedHashMap<>();
 
   /** The effects between two tests, of which either class may be the cause. */
   private final Set<OutsideEffect> unclaimed = new HashSet<>();
@@ -151,7 +153,7 @@ final class TestWatch implements TestObserver {
     events++;
     JvmHook.onTestStart();
     order.onStart(test.name());
-    running.put(test, now());
+    running.put(test, new Start(now(), new HeapProbe()));
     lastClass = TestId.classOf(TestPlan.keyOf(test.name()));
     unclaimed.forEach(effect -> charge(lastClass, effect));
     unclaimed.clear();
@@ -189,7 +191,7 @@ final class TestWatch implements TestObserver {
   public synchronized void onFinish(
       TestCase test, boolean isTest, TestExtension.@Nullable Result result) {
     events++;
-    Long start = running.remove(test);
+    Start start = running.remove(test);
     String key = TestPlan.keyOf(test.name());
     if (start == null || result == null || isWorker) {
       return;
@@ -199,7 +201,11 @@ final class TestWatch implements TestObserver {
           key,
           "");
     } else if (isTest) {
-      log.add(TestLog.Kind.PASSED, key, (now() - start) + " " + Math.max(0, start - lastEnd));
+      log.add(
+          TestLog.Kind.PASSED, key, (now() - start.time) + " " + Math.max(0, start.time - lastEnd));
+      if (start.heap.hasRunOut()) {
+        log.addOnce(TestLog.Kind.FULL_HEAP, key, "");
+      }
     }
     if (isTest) {
       lastEnd = now();
