@@ -119,6 +119,18 @@ class HotSitesIT {
         .containsExactly(tuple("int[]", confidence));
   }
 
+  @Test
+  void aCoarseAccessIsShownWithoutAnElementOrAValue() {
+    assertThat(
+            ForkedJvm.of(Jdk.running())
+                .agent(ForkedJvm.agentJar(), "")
+                .classPath(TestClassPath.withJunit())
+                .run("programs.HotTests", "110000", "1")
+                .stderr())
+        .containsPattern(
+            "Previous \\w+ of some element of the same int\\[] by thread \"[^\"]+\", (holding|locks)");
+  }
+
   static Stream<Arguments> jvms() {
     List<Arguments> jvms = new ArrayList<>();
     for (Jdk jdk : Jdk.all()) {

@@ -1,5 +1,6 @@
 package dev.redflag.analysis.finding;
 
+import dev.redflag.runtime.hot.CoarseChecks;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +12,21 @@ import org.jspecify.annotations.Nullable;
 public final class CoarseWarnings {
   private CoarseWarnings() {}
 
+  /** Returns true if a doubt says that a hot site has not recorded the earlier access exactly. */
+  static boolean isOfHotSite(@Nullable String doubt) {
+    return doubt != null && doubt.startsWith(CoarseChecks.DOUBT);
+  }
+
   /**
    * Returns what the earlier access of such a warning is known to have accessed, or null if the
    * finding is about one variable.
    */
   public static @Nullable String earlierLocation(Finding finding) {
     String accuracy = finding.accuracy();
-    if (accuracy == null
-        || !(accuracy.startsWith("object level") || accuracy.contains("of one unit"))) {
+    boolean isOfUnit =
+        accuracy != null
+            && (accuracy.startsWith("object level") || accuracy.contains("of one unit"));
+    if (!isOfUnit && !isOfHotSite(finding.context().doubt())) {
       return null;
     }
     return switch (finding.kind()) {

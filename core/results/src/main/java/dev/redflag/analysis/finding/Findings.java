@@ -57,8 +57,8 @@ public final class Findings {
         count,
         null,
         record.caught(),
-        access(record.current()),
-        access(record.earlier()),
+        access(record.current(), true),
+        access(record.earlier(), !CoarseWarnings.isOfHotSite(record.doubt())),
         FindingContext.UNKNOWN.withDoubt(record.doubt()));
   }
 
@@ -91,7 +91,7 @@ public final class Findings {
     };
   }
 
-  private static FindingAccess access(AccessRecord record) {
+  private static FindingAccess access(AccessRecord record, boolean hasValue) {
     return new FindingAccess(
         record.write(),
         record.thread(),
@@ -103,7 +103,7 @@ public final class Findings {
         record.operation(),
         record.synchronization(),
         site(record),
-        record.value(),
+        hasValue ? record.value() : null,
         record.replaced(),
         AccessContext.UNKNOWN);
   }

@@ -12,19 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks an exact access against the {@link Footprint}s of a divided shadow. */
 public final class CoarseChecks {
+  /** The start of each doubt about an earlier access that only a footprint has recorded. */
+  public static final String DOUBT = "The earlier line ran so often that Redflag ";
+
   private static final String CONSEQUENCE =
       " Both lines are now checked in full, so the race is proved if it recurs.";
 
   private static final String OF_ELEMENTS =
-      "The earlier line ran so often that Redflag did not record which elements it accessed."
-          + CONSEQUENCE;
+      DOUBT + "did not record which elements it accessed." + CONSEQUENCE;
 
   private static final String OF_VALUES =
-      "The earlier line ran so often that Redflag did not record which keys it looked up."
-          + CONSEQUENCE;
+      DOUBT + "did not record which keys it looked up." + CONSEQUENCE;
 
   private static final String OF_OBJECTS =
-      "The earlier line ran so often that Redflag kept one history for several objects, so the"
+      DOUBT
+          + "kept one history for several objects, so the"
           + " earlier access may have been to another one."
           + CONSEQUENCE;
 
