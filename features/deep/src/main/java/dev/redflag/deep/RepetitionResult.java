@@ -62,10 +62,13 @@ record RepetitionResult(
         "they took far longer than in the ordinary run, and Redflag stopped them",
         "If that wait is expected, name the tests in not-repeated."),
     NOT_TWINNED("they could not run as twins", "The page on twins says what a test needs."),
-    UNFINISHED("they did not finish as twins", "Races that were found until then count."),
+    UNFINISHED(
+        "they did not finish as twins",
+        "Their races count. Look for a concurrency bug, or give each run of a test its own data."),
     NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
     FAILED_AFTER_REHEARSAL(
-        "they failed after a rehearsal", "Races that were found until then count."),
+        "they failed after a rehearsal",
+        "Their races count. If they harm later tests, name them in not-repeated."),
     FAILED(
         "they failed or skipped themselves when they were repeated",
         "See repetitions.log for what they need."),
@@ -90,6 +93,11 @@ record RepetitionResult(
               .replace("themselves", "itself")
               .replace("their", "its")
               .replaceAll("\\b(they|them)\\b", "it");
+    }
+
+    /** Returns true if the test has run its code, and then ended with an exception of its own. */
+    boolean hasThrown() {
+      return this == UNFINISHED || this == FAILED_AFTER_REHEARSAL;
     }
 
     boolean isOfTwins() {
@@ -232,6 +240,12 @@ record RepetitionResult(
     }
     if (twins != null) {
       twins.notTwinned().forEach(remark -> add.accept(Miss.NOT_TWINNED, remark));
+      twins.unfinished().forEach(remark -> add.accept(Miss.UNFINISHED, remark));
+    }
+    if (run.rehearsals() != null) {
+      run.rehearsals()
+          .unfinished()
+          .forEach(remark -> add.accept(Miss.FAILED_AFTER_REHEARSAL, remark));
     }
     exploredIn(run)
         .forEach(
@@ -396,9 +410,7 @@ record RepetitionResult(
   /** Returns true if the step has run a test's code, even if that test then failed. */
   boolean hasCovered(String test) {
     Miss miss = leftOut.get(test);
-    return finished.contains(test)
-        || miss == Miss.UNFINISHED
-        || miss == Miss.FAILED_AFTER_REHEARSAL;
+    return finished.contains(test) || (miss != null && miss.hasThrown());
   }
 
   /** Returns true if the JVM has left tests behind that a new one can run. */

@@ -180,24 +180,23 @@ final class StepLedger {
         (test, miss) ->
             byReason
                 .computeIfAbsent(
-                    new Reason(miss, details.getOrDefault(test, "")), key -> new TreeSet<>())
+                    new Reason(miss, miss.hasThrown() ? "" : details.getOrDefault(test, "")),
+                    key -> new TreeSet<>())
                 .add(test));
     List<Gap> gaps = new ArrayList<>();
     byReason.forEach(
         (reason, tests) ->
             gaps.add(
                 new Gap(
-                    // A test that hangs may do so in the user's next build too.
-                    (reason.miss == RepetitionResult.Miss.HUNG && !reason.detail.isEmpty())
-                        ? Gap.UNCOUNTED
-                        : tests.size(),
-                    "%s left out %s, because %s%s: %s. %s"
+                    costOf(reason.miss, reason.detail, tests.size()),
+                    "%s left out %s, because %s%s: %s. %s%s"
                         .formatted(
                             step.noun,
                             Plural.of(tests.size(), "test"),
                             reason.miss.reasonFor(tests.size()),
                             describe(reason.miss, reason.detail),
                             names.apply(tests),
+                            reason.miss.hasThrown() ? firstEndOf(tests) : "",
                             reason.detail.equals(ExploredTest.NO_SECOND_THREAD)
                                 ? "More time would not change that."
                                 : reason.miss.advice))));
@@ -225,6 +224,22 @@ final class StepLedger {
                       isOutOfTime ? " Try a larger total, or select fewer tests." : "")));
     }
     return gaps;
+  }
+
+  private long costOf(RepetitionResult.Miss miss, String detail, int tests) {
+    if (miss == RepetitionResult.Miss.HUNG && !detail.isEmpty()) {
+      return Gap.UNCOUNTED; // A test that hangs may do so in the user's next build too.
+    }
+    // The first pass of twins names most of the same tests.
+    return (step == DeepStep.SHARING && miss.isOfTwins()) ? 0 : tests;
+  }
+
+  /** Returns a sentence with the exception of the first test, if that is known. */
+  private String firstEndOf(Set<String> tests) {
+    String end = details.get(tests.iterator().next());
+    return end == null
+        ? ""
+        : (tests.size() == 1 ? "It" : "The first") + " ended with \"" + end + "\". ";
   }
 
   private static String describe(RepetitionResult.Miss miss, String detail) {

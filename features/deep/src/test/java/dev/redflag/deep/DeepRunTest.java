@@ -422,6 +422,28 @@ class DeepRunTest {
   }
 
   @Test
+  void unfinishedTwinsShareOneLineWhichTheSecondPassDoesNotRepeat() throws Exception {
+    log.add("HOLDER\tcom.acme.Notes\t7");
+    Stream.of("A#a", "A#b", "A#fine").forEach(test -> passed(test, 0, "ENTERED 7"));
+    passed("B#b", 0, "PROCESS sh");
+    passed("C#c", 0, "HOST mail.example");
+    List<Remark> unfinished = List.of(new Remark("A#a", "a key"), new Remark("A#b", "a port"));
+    Twinning twins =
+        new Twinning(true, 3, 3, unfinished, List.of(), List.of(), List.of(), false, List.of());
+    outcome = test -> (test.equals("A#fine") ? "PASSED\t" : "ABORTED\t") + test + "\t";
+    reported =
+        new Run(
+            TOOL,
+            List.of(),
+            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+    execute(Map.of());
+    assertThat(answer)
+        .contains(
+            "did not finish as twins: A#a, A#b. The first ended with \"a key\".", "B#b", "C#c")
+        .doesNotContain("shared classes left out");
+  }
+
+  @Test
   void theCountsOfTwinsAreOfMethodsAndAddUp() throws Exception {
     Stream.of("A#fine", "A#mocks", "A#slow").forEach(test -> passed(test, 0));
     List<Remark> unfinished =
@@ -449,7 +471,7 @@ class DeepRunTest {
         .contains(
             "Twins finished 1 of 3 tests.",
             "Twins left out 1 test, because it could not run as twins (mocks): A#mocks.",
-            "Twins left out 1 test, because it did not finish as twins: A#slow.");
+            "Twins left out 1 test, because it did not finish as twins: A#slow. It ended with \"it ran too long\".");
   }
 
   @Test
