@@ -64,11 +64,11 @@ record RepetitionResult(
     NOT_TWINNED("they could not run as twins", "The page on twins says what a test needs."),
     UNFINISHED(
         "they did not finish as twins",
-        "Their races count. Look for a concurrency bug, or give each run of a test its own data."),
+        "Races until then count. Look for a concurrency bug, or give each run of a test its own data."),
     NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
     FAILED_AFTER_REHEARSAL(
         "they failed after a rehearsal",
-        "Their races count. If they harm later tests, name them in not-repeated."),
+        "Races until then count. If later tests suffer, use not-repeated."),
     FAILED(
         "they failed or skipped themselves when they were repeated",
         "See repetitions.log for what they need."),
