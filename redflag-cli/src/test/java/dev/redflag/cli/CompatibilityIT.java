@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
@@ -56,6 +57,8 @@ class CompatibilityIT {
   private static final String LABELS = "a01a38fb1330bae9 5511799a556236c2";
   private static final String STOCK = "b42846800056187c";
   private static final String SHELF = "b66ad25272a9da9c 707bd68acef14de6";
+  private static final String PANTRY = "14a8f8a3d8e413ab 138645378dfcb9f7 5ad5a70964ba0beb";
+  private static final Owner JARS = new Owner("Pantry$Bag", "Pantry.JARS", "Pantry$Bag.items");
 
   /** Release 0.3.0 gave one id to all hangs of a program. Now each hang has its own. */
   private static final String OLD_HANG = "8964a139fb1d9c18";
@@ -84,7 +87,8 @@ class CompatibilityIT {
           new Stored("0.5.0", "run.session run.json", "", BELLS, ""),
           new Stored("0.6.0", "twins.session twins.json", LABELS, "", ""),
           new Stored("0.6.0", "stale.json", "ec4e69949b454168 8488698d1ebd40e0", STALE, ""),
-          new Stored("0.7.0", "scan.json", "", "", SHELF));
+          new Stored("0.7.0", "scan.json", "", "", SHELF),
+          new Stored("0.11.0-pantry", "run.session run.json", PANTRY, "", ""));
 
   @TempDir Path directory;
   @TempDir Path classes;
@@ -212,6 +216,10 @@ class CompatibilityIT {
           assertThat(read.toString())
               .contains("\"twinned\":1,", "\"sharedThrough\":[\"Labels.DEFAULT\"");
       case "0.6.0 stale" -> assertThat(run.failures().get(0).needs()).containsExactly("stale-read");
+      case "0.11.0-pantry run" ->
+          assertThat(run.findings())
+              .extracting(finding -> finding.context().owner())
+              .containsExactlyInAnyOrder(JARS, JARS, null);
       default -> {}
     }
   }
