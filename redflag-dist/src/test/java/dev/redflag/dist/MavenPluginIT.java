@@ -199,6 +199,38 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
+  @Tag("gate")
+  void theResultsStayIfTheCommandLineReachesTheTestsTwice() throws Exception {
+    assertThat(Maven.run(Maven.withPlugin("late"), "test", "verify").failed())
+        .contains("has already been run", "Redflag found 1 data race");
+  }
+
+  @Test
+  @Tag("full")
+  void theResultsStayIfAnotherPluginForksTheLifecycle() throws Exception {
+    Sample sample = Maven.withPlugin("late");
+    sample.replace(
+        "pom.xml",
+        "</plugins>",
+        """
+        <plugin>
+          <artifactId>maven-surefire-report-plugin</artifactId>
+          <version>3.2.5</version>
+          <executions>
+            <execution><phase>package</phase><goals><goal>report</goal></goals></execution>
+          </executions>
+        </plugin>
+        </plugins>
+        """);
+    assertThat(Maven.run(sample, "verify").failed())
+        .contains("has already been run", "Redflag found 1 data race");
+    assertThat(Maven.run(sample, "verify", "redflag:baseline", "-Dredflag.explore=false").passed())
+        .containsOnlyOnce("the baseline is stable");
+    assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.");
+  }
+
+  @Test
+  @Tag("full")
   void testsThatRanUncheckedFailTheBuild() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     assertThat(Maven.run(sample, "verify", "-DforkCount=0").failed())

@@ -1,9 +1,9 @@
 package dev.redflag.maven;
 
-import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.DeepBuild;
+import dev.redflag.build.TestRun;
 import dev.redflag.maven.TestExecutions.Runner;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -37,15 +37,12 @@ public final class PrepareAgentMojo extends RedflagMojo {
     if (isForScan || (isFork && project.getProperties().containsKey("redflag.argLine"))) {
       return;
     }
-    String flag =
-        Reactor.runOf(project, "other")
-            .prepare(checked, Modules.layout(session, project), Reactor.outputOf(project));
-    project.getProperties().setProperty("redflag.argLine", AgentFlag.quoted(flag));
+    TestRun other = Reactor.runOf(project, "other");
+    String flag = reactor.preparedRuns().prepare(other, checked, session, project);
+    project.getProperties().setProperty("redflag.argLine", flag);
     DeepBuild deep = reactor.deep();
-    if (deep != null) {
-      deep.add(
-          new MavenSuite(
-              session, project, Runner.SUREFIRE, Reactor.runOf(project, "other").directory()));
+    if (deep != null && !deep.hasRun(other.directory())) {
+      deep.add(new MavenSuite(session, project, Runner.SUREFIRE, other.directory()));
     }
   }
 

@@ -30,6 +30,7 @@ final class Reactor {
   private final MavenSession session;
   private final Log log;
   private final InterimReports interim = new InterimReports(this::writeInterim);
+  private final PreparedRuns preparedRuns = new PreparedRuns();
   private final TestExecutions executions;
   private final ScannedModules scanned;
 
@@ -46,7 +47,7 @@ final class Reactor {
     this.session = session;
     this.log = log;
     this.scanned = new ScannedModules(session, log);
-    this.executions = new TestExecutions(log, interim);
+    this.executions = new TestExecutions(log, interim, preparedRuns);
   }
 
   /** Returns the state of a build, and starts to listen to the build on the first call. */
@@ -62,6 +63,10 @@ final class Reactor {
 
   ScannedModules scanned() {
     return scanned;
+  }
+
+  PreparedRuns preparedRuns() {
+    return preparedRuns;
   }
 
   TestExecutions executions() {

@@ -1,6 +1,5 @@
 package dev.redflag.maven;
 
-import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.ClassArchiveFlags;
 import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
@@ -60,17 +59,20 @@ final class TestExecutions {
 
   private final Log log;
   private final InterimReports interim;
+  private final PreparedRuns runs;
   private volatile @Nullable BuildPluginManager plugins;
   private volatile @Nullable DeepBuild deep;
   private final Map<Key, BuildOptions> watched = new ConcurrentHashMap<>();
   private final Map<Key, Started> running = new ConcurrentHashMap<>();
   private final Set<Key> reached = ConcurrentHashMap.newKeySet();
+  private final Set<TestRun> succeeded = ConcurrentHashMap.newKeySet();
 
   /** The build directories of the modules in which a runner was not skipped. */
   private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
-  TestExecutions(Log log, InterimReports interim) {
+  TestExecutions(Log log, InterimReports interim, PreparedRuns runs) {
     this.interim = interim;
+    this.runs = runs;
     this.log = log;
   }
 
@@ -119,15 +121,12 @@ final class TestExecutions {
     }
   }
 
-  private static Started addAgent(ExecutionEvent event, BuildOptions options)
+  private Started addAgent(ExecutionEvent event, BuildOptions options)
       throws BuildException, IOException, ExpressionEvaluationException {
     MojoExecution execution = event.getMojoExecution();
     MavenProject module = event.getProject();
     TestRun run = runOf(event);
-    String flag =
-        AgentFlag.quoted(
-            run.prepare(
-                options, Modules.layout(event.getSession(), module), Reactor.outputOf(module)));
+    String flag = runs.prepare(run, options, event.getSession(), module);
     Xpp3Dom original = execution.getConfiguration();
     // The agent must know this, because a trimmed stack trace shows only the failure's message.
     String trims =
@@ -187,7 +186,9 @@ final class TestExecutions {
       Started started = running.remove(key);
       if (started != null) {
         if (event.getType() == ExecutionEvent.Type.MojoSucceeded) {
-          repeatForBaseline(event, started.run(), Objects.requireNonNull(watched.get(key)));
+          if (succeeded.add(started.run())) {
+            repeatForBaseline(event, started.run(), Objects.requireNonNull(watched.get(key)));
+          }
           passToDeep(event, key, started.run());
         }
         event.getMojoExecution().setConfiguration(started.configuration());
