@@ -117,6 +117,21 @@ class DeepBuildIT {
   }
 
   @Test
+  void testsThatTheCommandLineReachesTwiceAreRepeatedOnce() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.configure(
+        "<plugin><artifactId>maven-failsafe-plugin</artifactId><executions><execution><goals><goal>integration-test</goal></goals></execution></executions></plugin>",
+        "");
+    project.test("class SumsTest { @Test void adds() { Sums.twice(1); } }");
+    project.test("class TicketsIT { @Test void counts() { Tickets.next(); } }");
+
+    assertThat(Maven.run(project.sample, "integration-test", "verify", "redflag:deep").failed())
+        .containsOnlyOnce("Running com.acme.TicketsIT")
+        .contains("Twins finished 2 of 2 tests.")
+        .containsOnlyOnce("1. Proved race: com.acme.Tickets.last");
+  }
+
+  @Test
   void theCommandRunsABuildOnceAndItsRepeatOnlyTests() throws Exception {
     SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
     project.test("class TicketsTest { @Test void counts() { Tickets.next(); } }");
