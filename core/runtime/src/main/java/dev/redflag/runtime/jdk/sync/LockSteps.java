@@ -45,19 +45,12 @@ final class LockSteps {
 
   private static void take(ThreadState t, SyncObject sync, Object named, boolean shared) {
     if (sync.label == null) {
-      sync.label = labelOf(named);
+      sync.label =
+          named.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(named));
     }
     if (t.locks.taken(sync, 0, shared)) {
       DETECTOR.acquire(t, sync, kind(shared));
     }
-  }
-
-  /** The read lock and the write lock share one label, so it must name neither of them. */
-  private static String labelOf(Object lock) {
-    String type = lock.getClass().getName();
-    return (type.startsWith(READ_WRITE_LOCK) ? READ_WRITE_LOCK : type)
-        + "@"
-        + Integer.toHexString(System.identityHashCode(lock));
   }
 
   /** The lock is about to be given back. */
@@ -89,8 +82,6 @@ final class LockSteps {
   }
 
   private static final String OWNABLE = "java.util.concurrent.locks.AbstractOwnableSynchronizer";
-
-  private static final String READ_WRITE_LOCK = "java.util.concurrent.locks.ReentrantReadWriteLock";
 
   private static final Path OWNER = new Path(Path.Base.SELF, OWNABLE, "exclusiveOwnerThread");
 
