@@ -229,7 +229,6 @@ class IneffectiveInputIT {
             "--fail-tests=on",
             "--disabled-tests=A",
             "--check-build-tool=true",
-            "--prune=no-footprints",
             "--source-root=.");
     List<String> options = new ArrayList<>(idle);
     options.add("--weak-memory=false");

@@ -43,7 +43,7 @@ class MainTest {
   void helpOfRunHasEveryOption() {
     assertThat(execute("run", "--help-all")).isZero();
     for (Option option : Option.values()) {
-      boolean shown = option.place() != Option.Place.INTERNAL;
+      boolean shown = !option.isInternal();
       assertThat(out.toString().contains("--" + option.key())).isEqualTo(shown);
     }
     assertThat(out.toString()).contains("%p stands").contains("64   usage error");

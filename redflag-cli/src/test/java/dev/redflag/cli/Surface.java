@@ -1,6 +1,7 @@
 package dev.redflag.cli;
 
 import com.google.gson.JsonElement;
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -36,9 +37,9 @@ final class Surface {
   static Set<String> agentOptions() {
     Set<String> lines = new TreeSet<>();
     for (Option option : Option.values()) {
-      if (option.place() == Option.Place.BOTH) {
+      if (!option.isInternal() && option.isTakenBy(Frontend.AGENT)) {
         lines.add(option.agentKey() + " -D" + option.property() + " $" + option.variable());
-      } else if (option.place() == Option.Place.COMMAND) {
+      } else if (!option.isInternal()) {
         lines.add("$" + option.variable());
       }
     }

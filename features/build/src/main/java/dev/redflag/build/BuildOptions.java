@@ -1,11 +1,13 @@
 package dev.redflag.build;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionNames;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.RuleFiles;
+import dev.redflag.agent.options.ValueType;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,16 +37,6 @@ public final class BuildOptions {
   private static final String STABLE_RUNS = "stableRuns";
 
   private static final String FAIL_ON_CANDIDATES = "failOnCandidates";
-  private static final List<Option> INPUT_FILES =
-      List.of(
-          Option.SUPPRESSIONS,
-          Option.RULES,
-          Option.BASELINE,
-          Option.AIM,
-          Option.PAIRS,
-          Option.REPLAY,
-          Option.PROJECT_CODE,
-          Option.TEST_CODE);
 
   private final Map<Option, String> texts;
   private final Options options;
@@ -100,9 +91,8 @@ public final class BuildOptions {
       Map<Option, String> named = byOption(ofAgent);
       named.computeIfPresent(Option.CONFIG, (option, path) -> resolve(path, directories));
       Map<Option, String> texts = OptionReader.read(named, name -> null);
-      for (Option option : INPUT_FILES) {
-        texts.computeIfPresent(option, (key, paths) -> resolve(paths, directories));
-      }
+      texts.replaceAll(
+          (option, value) -> option.type().isInput() ? resolve(value, directories) : value);
       boolean configured = texts.containsKey(Option.BASELINE);
       Path baseline =
           Path.of(
@@ -114,8 +104,7 @@ public final class BuildOptions {
       } else if (writingBaseline) {
         texts.remove(Option.BASELINE);
       }
-      texts.putIfAbsent(Option.FAIL_ON, "project");
-      texts.putIfAbsent(Option.FAIL_TESTS, "true");
+      Option.addDefaults(Frontend.PLUGIN, texts);
       texts.put(Option.PROGRESS, Boolean.toString(!texts.containsKey(Option.QUIET)));
       texts.putIfAbsent(Option.QUIET, texts.containsKey(Option.VERBOSE) ? "false" : "true");
       if (writingBaseline) {
@@ -141,8 +130,7 @@ public final class BuildOptions {
       if (option == null) {
         throw new OptionException(OptionNames.unknown(entry.getKey()));
       }
-      if ((option.place() != Option.Place.BOTH && option != Option.REPEAT)
-          || option == Option.JSON) {
+      if (!option.isTakenBy(Frontend.PLUGIN)) {
         throw new OptionException(
             "option '" + entry.getKey() + "' is not available in a build plugin");
       }
@@ -182,10 +170,7 @@ public final class BuildOptions {
     List<Path> files = new ArrayList<>();
     for (Option option : Option.values()) {
       String paths = texts.get(option);
-      if (paths != null
-          && option != Option.PROJECT_CODE
-          && option != Option.TEST_CODE
-          && (option == Option.CONFIG || INPUT_FILES.contains(option))) {
+      if (paths != null && option.type().isInput() && !option.type().equals(ValueType.CODE)) {
         Stream.of(paths.split(File.pathSeparator, -1)).map(Path::of).forEach(files::add);
       }
     }
@@ -295,12 +280,10 @@ public final class BuildOptions {
   }
 
   private static boolean isOn(String name, @Nullable String value) throws BuildException {
-    return switch (value == null ? "false" : value.strip().toLowerCase(Locale.ROOT)) {
-      case "true", "on", "yes", "" -> true;
-      case "false", "off", "no" -> false;
-      default ->
-          throw new BuildException(
-              "Redflag: option '" + name + "' is '" + value + "', but must be true or false.");
-    };
+    try {
+      return value != null && ValueType.FLAG.parseBoolean(name, value);
+    } catch (OptionException e) {
+      throw new BuildException("Redflag: " + e.getMessage() + ".");
+    }
   }
 }

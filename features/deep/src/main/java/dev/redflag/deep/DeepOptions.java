@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
@@ -18,8 +19,6 @@ import java.util.Set;
  */
 public record DeepOptions(
     Map<Option, String> ordinary, long totalMillis, Set<Option> leftOut, boolean failsTests) {
-  private static final long DEFAULT_MILLIS = 20 * 60 * 1_000;
-
   /** The first line of a deep run. */
   public static final String INTRODUCTION =
       "Redflag: this run repeats the tests that pass and stay on this machine. Files and local services, such as a database, still see the repeated calls.";
@@ -46,17 +45,13 @@ public record DeepOptions(
       }
       ordinary.remove(step.option);
     }
+    Option.addDefaults(Frontend.DEEP, ordinary);
     long total = Options.of(ordinary).explore().totalMillis();
     ordinary.remove(Option.TOTAL);
-    ordinary.putIfAbsent(Option.FAIL_ON, "project");
     // A test that races can be repeated, and only the final answer prints what was found.
     ordinary.putAll(
         Map.of(Option.FAIL_TESTS, "false", Option.QUIET, "true", Option.PROGRESS, "false"));
-    return new DeepOptions(
-        ordinary,
-        total == 0 ? DEFAULT_MILLIS : total,
-        leftOut,
-        Options.flag(Option.FAIL_TESTS, given));
+    return new DeepOptions(ordinary, total, leftOut, Options.flag(Option.FAIL_TESTS, given));
   }
 
   /** Removes the options that deep ignores from a command that repeats one of its entries. */

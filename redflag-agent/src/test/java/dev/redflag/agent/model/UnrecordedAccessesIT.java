@@ -40,11 +40,11 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "Plain, before, prune=young-objects, Plain.value Object[] int[] ArrayList",
+    "Plain, before, prune=no-single-thread, Plain.value Object[] int[] ArrayList",
     "Plain, before, prune=on, Plain.value Object[] int[] ArrayList",
-    "Plain, before, 'prune=young-objects,excludes=*$Plain', Object[] int[] ArrayList",
-    "Opaque, before, prune=young-objects, Object[] int[] ArrayList",
-    "Volatile, after, prune=young-objects, int[] ArrayList",
+    "Plain, before, 'prune=on,excludes=*$Plain', Object[] int[] ArrayList",
+    "Opaque, before, prune=on, Object[] int[] ArrayList",
+    "Volatile, after, prune=on, int[] ArrayList",
   })
   void aRaceIsNeverTheOnlyOneThatIsLost(
       String channel, String filled, String options, String expected) {
@@ -58,10 +58,10 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "thread, ignores, prune=settled-classes, 1",
-    "thread, uses, prune=settled-classes, 0",
-    "finalizer, uses, prune=settled-classes, 0",
-    "finalizer, ignores, prune=settled-classes, 1",
+    "thread, ignores, prune=on, 1",
+    "thread, uses, prune=on, 0",
+    "finalizer, uses, prune=on, 0",
+    "finalizer, ignores, prune=no-hot-sites, 1",
     "finalizer, ignores, prune=on, 1",
   })
   @Tag("full")
@@ -75,10 +75,10 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "alone, prune=no-young-objects, false",
-    "threads, prune=young-objects, true",
-    "threads, prune=no-young-objects, true",
-    "alone, prune=no-young-objects:no-single-thread, true",
+    "alone, prune=on, false",
+    "threads, prune=on, true",
+    "threads, prune=no-hot-sites, true",
+    "alone, prune=no-single-thread, true",
   })
   @Tag("full")
   @Tag("gate")

@@ -27,7 +27,7 @@ class ClassCacheIT {
 
   private Outcome run(String option) {
     return ForkedJvm.of(Jdk.running())
-        .agent(ForkedJvm.agentJar(), "cacheDir=" + directory, "prune=no-young-objects", option)
+        .agent(ForkedJvm.agentJar(), "cacheDir=" + directory, option)
         .classPath(Path.of("target/test-classes"))
         .run("programs.YoungPublication", "Plain", "before");
   }

@@ -1,5 +1,6 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -47,37 +48,19 @@ import picocli.CommandLine.Parameters;
       "69:cannot attach to the process, it already runs Redflag, or nothing was checked"
     })
 final class AttachCommand extends Subcommand {
-  private static final List<Option> OPTIONS =
-      List.of(
-          Option.DETECTOR,
-          Option.PAIR,
-          Option.FOR,
-          Option.RATE,
-          Option.CHOICE,
-          Option.BUDGET,
-          Option.DELAY,
-          Option.SEED,
-          Option.SITES,
-          Option.AIM,
-          Option.INCLUDES,
-          Option.EXCLUDES,
-          Option.STATS,
-          Option.JSON);
-
   /** Those that add nothing to classes that are loaded. */
   private static final List<String> DETECTORS =
       List.of(DataColliderDetector.NAME, RaceChaserDetector.NAME);
-
-  private static final String FOR = "60s";
 
   /** The options whose general description names a default or a detector that does not apply. */
   private static final Map<Option, List<String>> OWN_DESCRIPTIONS =
       Map.of(
           Option.DETECTOR,
           List.of(
-              "datacollider, or racechaser with --pair.", "Default: " + DataColliderDetector.NAME),
+              "datacollider, or racechaser with --pair.",
+              "Default: " + Option.DETECTOR.defaultIn(Frontend.ATTACH)),
           Option.FOR,
-          List.of("How long detection runs.", "Default: " + FOR),
+          List.of("How long detection runs.", "Default: " + Option.FOR.defaultIn(Frontend.ATTACH)),
           Option.PAIR,
           List.of(
               "For racechaser: the two accesses to test, from the Pair: line of a finding. Separate"
@@ -96,7 +79,7 @@ final class AttachCommand extends Subcommand {
   /** The command with its options of the option table. */
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new AttachCommand());
-    for (Option option : OPTIONS) {
+    for (Option option : RunHelp.options(row -> row.isTakenBy(Frontend.ATTACH))) {
       OptionSpec made = RunCommand.option(option);
       List<String> own = OWN_DESCRIPTIONS.get(option);
       line.getCommandSpec()
@@ -111,7 +94,8 @@ final class AttachCommand extends Subcommand {
   @Override
   public Integer call() throws CommandException, OptionException, SuppressionException {
     Map<Option, String> given = RunCommand.given(spec);
-    String detector = given.computeIfAbsent(Option.DETECTOR, o -> DataColliderDetector.NAME);
+    Option.addDefaults(Frontend.ATTACH, given);
+    String detector = given.get(Option.DETECTOR);
     if (!DETECTORS.contains(detector)) {
       throw CommandException.usage(
           "option 'detector' is '"
@@ -123,7 +107,6 @@ final class AttachCommand extends Subcommand {
     if (detector.equals(RaceChaserDetector.NAME)) {
       refuseClasses(given);
     }
-    given.putIfAbsent(Option.FOR, FOR);
     String json = given.remove(Option.JSON);
     if (json != null) {
       OutputFiles.check(json);

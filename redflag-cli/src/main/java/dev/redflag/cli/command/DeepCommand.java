@@ -1,11 +1,9 @@
 package dev.redflag.cli.command;
 
-import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.cli.launch.DeepLaunch;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
@@ -39,29 +37,6 @@ import picocli.CommandLine.Spec;
     })
 @NullMarked
 final class DeepCommand implements Callable<Integer> {
-  private static final Set<Option> EVERYDAY =
-      EnumSet.of(
-          Option.TOTAL,
-          Option.NOT_REPEATED,
-          Option.ALLOWED_HOSTS,
-          Option.THREAD_SAFE,
-          Option.REPORT,
-          Option.SUPPRESSIONS,
-          Option.BASELINE);
-
-  /** These make sense only for a single run, or for another detector. */
-  private static final Set<Option> OF_ONE_RUN =
-      EnumSet.of(
-          Option.MODE,
-          Option.RETIRE_AFTER,
-          Option.REPLAY,
-          Option.RECORD,
-          Option.SESSION,
-          Option.HALT_ON_RACE,
-          Option.MBEAN,
-          Option.FAIL_TESTS,
-          Option.QUIET);
-
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
@@ -73,10 +48,7 @@ final class DeepCommand implements Callable<Integer> {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new DeepCommand());
-    RunHelp.addOptions(
-        line,
-        option -> !OF_ONE_RUN.contains(option) && !RunHelp.PRODUCTION.contains(option),
-        EVERYDAY);
+    RunHelp.addOptions(line, Frontend.DEEP);
     return line.setStopAtPositional(true);
   }
 

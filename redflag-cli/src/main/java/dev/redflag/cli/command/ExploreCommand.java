@@ -1,13 +1,16 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.cli.launch.ExploredCommand;
 import dev.redflag.cli.launch.Launch;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
@@ -45,42 +48,9 @@ import picocli.CommandLine.Spec;
     })
 @NullMarked
 final class ExploreCommand implements Callable<Integer> {
-  private static final List<Option> OPTIONS =
-      List.of(
-          Option.SCHEDULES,
-          Option.FOR,
-          Option.TOTAL,
-          Option.NOT_REPEATED,
-          Option.NOT_EXPLORED,
-          Option.SEED,
-          Option.JOBS,
-          Option.MAX_STALL,
-          Option.EARLY_TIMEOUTS,
-          Option.WEAK_MEMORY,
-          Option.IN_PLACE,
-          Option.REPLAY,
-          Option.SCHEDULE_DIR,
-          Option.INCLUDES,
-          Option.EXCLUDES,
-          Option.RULES,
-          Option.FAIL_ON,
-          Option.FAIL_ON_SUSPECTED,
-          Option.PROJECT_CODE,
-          Option.TEST_CODE,
-          Option.SUPPRESSIONS,
-          Option.BASELINE,
-          Option.NO_SHIPPED_SUPPRESSIONS,
-          Option.EXIT_CODE,
-          Option.REPORT,
-          Option.SOURCE_ROOT,
-          Option.JSON,
-          Option.SESSION,
-          Option.QUIET,
-          Option.NO_VALUES,
-          Option.CONFIG,
-          Option.CACHE,
-          Option.CACHE_DIR,
-          Option.VERBOSE);
+  /** The sections of the table that the help lists first. */
+  private static final Set<Option.Group> FIRST =
+      Set.of(Option.Group.REPETITION, Option.Group.EXPLORATION, Option.Group.LIMITS);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -93,7 +63,9 @@ final class ExploreCommand implements Callable<Integer> {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new ExploreCommand());
-    OPTIONS.forEach(option -> line.getCommandSpec().addOption(RunCommand.option(option)));
+    RunHelp.options(option -> option.isTakenBy(Frontend.EXPLORE)).stream()
+        .sorted(Comparator.comparing(option -> !FIRST.contains(option.group())))
+        .forEach(option -> line.getCommandSpec().addOption(RunCommand.option(option)));
     RunHelp.addHelp(line, true);
     return line.setStopAtPositional(true);
   }

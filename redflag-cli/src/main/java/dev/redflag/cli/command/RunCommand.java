@@ -1,11 +1,11 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.cli.launch.FleetLauncher;
 import dev.redflag.cli.launch.Launch;
 import dev.redflag.cli.status.CommandException;
-import java.io.File;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,7 @@ final class RunCommand implements Callable<Integer> {
   /** The command with the options of the option table. */
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new RunCommand());
-    RunHelp.addOptions(line, option -> true, RunHelp.EVERYDAY);
+    RunHelp.addOptions(line, Frontend.RUN);
     line.getCommandSpec().addOption(option(Option.REPEAT).toBuilder().hidden(true).build());
     RunHelp.addDetectors(line);
     return line.setStopAtPositional(true);
@@ -73,17 +73,14 @@ final class RunCommand implements Callable<Integer> {
             .description(
                 option.sentence().replace("%", "%%"),
                 "Default: " + option.byDefault().replace("%", "%%"));
-    return switch (option.type()) {
-      case FLAG ->
-          builder
-              .type(boolean.class)
-              .arity("0")
-              .preprocessor(RunCommand::readFlag)
-              .description(option.sentence())
-              .build();
-      case FILES, FOLDERS, PATTERNS -> repeatable(builder, option);
-      case NAME, NUMBER, PAIR, SITES, SHARE, DURATION, FILE, FOLDER -> single(builder, option);
-    };
+    if (option.type().isFlag()) {
+      builder.type(boolean.class).arity("0").preprocessor(RunCommand::readFlag);
+      return builder.description(option.sentence()).build();
+    }
+    builder.paramLabel(option.type().placeholder());
+    return option.type().separator() == null
+        ? builder.type(String.class).build()
+        : builder.type(List.class).auxiliaryTypes(String.class).build();
   }
 
   /** Accepts {@code --flag=true}. In {@code --flag true}, the word would become the command. */
@@ -107,18 +104,6 @@ final class RunCommand implements Callable<Integer> {
     rest.pop();
     flag.setValue(word.matches("true|on|yes"));
     return true;
-  }
-
-  private static OptionSpec single(OptionSpec.Builder builder, Option option) {
-    return builder.type(String.class).paramLabel(valueLabel(option)).build();
-  }
-
-  private static OptionSpec repeatable(OptionSpec.Builder builder, Option option) {
-    return builder
-        .type(List.class)
-        .auxiliaryTypes(String.class)
-        .paramLabel(option.type().placeholder())
-        .build();
   }
 
   @Override
@@ -150,25 +135,15 @@ final class RunCommand implements Callable<Integer> {
       Object value =
           spec.commandLine().getParseResult().matchedOptionValue("--" + option.key(), null);
       OptionSpec declared = spec.findOption(option.key());
-      if (declared != null && option.type() == Option.Type.FLAG) {
+      if (declared != null && option.type().isFlag()) {
         value = declared.getValue();
       }
       if (value instanceof List<?> several) {
-        String between = option.type() == Option.Type.PATTERNS ? ":" : File.pathSeparator;
-        given.put(option, String.join(between, several.toArray(new String[0])));
+        given.put(option, String.join(option.type().separator(), several.toArray(new String[0])));
       } else if (value != null) {
         given.put(option, value.toString());
       }
     }
     return given;
-  }
-
-  private static String valueLabel(Option option) {
-    return switch (option) {
-      case CACHE, ESCAPE -> "on|off";
-      case FAIL_ON -> "all|project|main";
-      case MODE -> "precise|fast";
-      default -> option.type().placeholder();
-    };
   }
 }

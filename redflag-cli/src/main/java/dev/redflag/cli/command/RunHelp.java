@@ -1,15 +1,14 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.Stack;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -22,30 +21,6 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 @NullMarked
 final class RunHelp {
   static final String HELP_ALL = "--help-all";
-
-  static final Set<Option> EVERYDAY =
-      EnumSet.of(
-          Option.MODE,
-          Option.ONLY_PROJECT,
-          Option.EXCLUDES,
-          Option.FAIL_ON,
-          Option.SUPPRESSIONS,
-          Option.BASELINE,
-          Option.REPORT,
-          Option.JSON);
-
-  static final Set<Option> PRODUCTION =
-      EnumSet.of(
-          Option.PAIR,
-          Option.PAIRS,
-          Option.ESCAPE,
-          Option.BUDGET,
-          Option.DELAY,
-          Option.RATE,
-          Option.CHOICE,
-          Option.SITES,
-          Option.STORE,
-          Option.PROGRAM);
 
   private static final String DETECTORS =
       """
@@ -77,23 +52,16 @@ final class RunHelp {
 
   private RunHelp() {}
 
-  /**
-   * Adds options of the table to a command.
-   *
-   * @param everyday those that {@code --help} shows
-   */
-  static void addOptions(CommandLine command, Predicate<Option> accepted, Set<Option> everyday) {
-    for (Option option : Option.values()) {
-      if (option.place() != Option.Place.INTERNAL && accepted.test(option)) {
-        command.getCommandSpec().addOption(RunCommand.option(option));
-      }
-    }
+  /** Adds the options of the table that a command takes, with a short and a complete help. */
+  static void addOptions(CommandLine command, Frontend frontend) {
+    options(option -> option.isTakenBy(frontend))
+        .forEach(option -> command.getCommandSpec().addOption(RunCommand.option(option)));
     addHelp(command, false);
     command
         .getHelpSectionMap()
         .put(
             UsageMessageSpec.SECTION_KEY_OPTION_LIST,
-            help -> showsAll(help) ? groups(help) : everyday(help, everyday));
+            help -> showsAll(help) ? groups(help) : everyday(help, frontend));
   }
 
   /** Adds both options for help, given whether they show the same. */
@@ -124,97 +92,38 @@ final class RunHelp {
     return Boolean.TRUE.equals(help.commandSpec().findOption(HELP_ALL).getValue());
   }
 
-  private static String everyday(Help help, Set<Option> options) {
-    List<OptionSpec> shown = new ArrayList<>(specsOf(help, options));
+  private static String everyday(Help help, Frontend frontend) {
+    List<OptionSpec> shown =
+        new ArrayList<>(specsOf(help, option -> option.isEverydayIn(frontend)));
     shown.add(help.commandSpec().findOption(HELP_ALL));
     return group(help, "Options", shown);
   }
 
-  private static List<OptionSpec> specsOf(Help help, Set<Option> options) {
-    return options.stream()
+  /** Returns rows of the table, in its order. */
+  static List<Option> options(Predicate<Option> selected) {
+    return Stream.of(Option.values()).filter(selected).toList();
+  }
+
+  private static List<OptionSpec> specsOf(Help help, Predicate<Option> selected) {
+    return options(selected).stream()
         .map(option -> help.commandSpec().findOption(option.key()))
         .filter(Objects::nonNull)
         .toList();
   }
 
   private static String groups(Help help) {
-    Map<String, Set<Option>> groups = new LinkedHashMap<>();
-    groups.put(
-        "What to check",
-        EnumSet.of(
-            Option.DETECTOR,
-            Option.MODE,
-            Option.RETIRE_AFTER,
-            Option.PREDICT,
-            Option.DEADLOCKS,
-            Option.ATOMICITY,
-            Option.INCLUDES,
-            Option.EXCLUDES,
-            Option.ONLY_PROJECT,
-            Option.RULES,
-            Option.CHECK_BUILD_TOOL));
-    groups.put(
-        "What fails the run",
-        EnumSet.of(
-            Option.FAIL_ON,
-            Option.FAIL_ON_SUSPECTED,
-            Option.FAIL_TESTS,
-            Option.DISABLED_TESTS,
-            Option.PROJECT_CODE,
-            Option.TEST_CODE,
-            Option.SUPPRESSIONS,
-            Option.BASELINE,
-            Option.NO_SHIPPED_SUPPRESSIONS,
-            Option.EXIT_CODE,
-            Option.HALT_ON_RACE));
-    groups.put(
-        "Reports",
-        EnumSet.of(
-            Option.REPORT,
-            Option.SOURCE_ROOT,
-            Option.JSON,
-            Option.SESSION,
-            Option.RECORD,
-            Option.QUIET,
-            Option.HISTORY,
-            Option.AIM,
-            Option.NO_VALUES,
-            Option.MBEAN,
-            Option.STATS,
-            Option.VERBOSE));
-    groups.put(
-        "Repeating tests", EnumSet.of(Option.TOTAL, Option.NOT_REPEATED, Option.ALLOWED_HOSTS));
-    groups.put(
-        "Twins and database rows",
-        EnumSet.of(
-            Option.TWINS, Option.THREAD_SAFE, Option.NOT_TWINNED, Option.ROWS, Option.ROW_HOSTS));
-    groups.put(
-        "Exploration",
-        EnumSet.of(
-            Option.EXPLORE,
-            Option.SCHEDULES,
-            Option.NOT_EXPLORED,
-            Option.MAX_STALL,
-            Option.EARLY_TIMEOUTS,
-            Option.WEAK_MEMORY,
-            Option.IN_PLACE,
-            Option.REPLAY,
-            Option.SCHEDULE_DIR));
-    groups.put("Exploration and production", EnumSet.of(Option.SEED, Option.FOR));
-    groups.put("Production", PRODUCTION);
-    groups.put(
-        "Speed",
-        EnumSet.of(Option.PRUNE, Option.CACHE, Option.CACHE_DIR, Option.BACKGROUND_REPORTS));
     List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());
     rest.removeIf(OptionSpec::hidden);
     StringBuilder out = new StringBuilder();
-    groups.forEach(
-        (title, options) -> {
-          List<OptionSpec> specs = specsOf(help, options);
-          rest.removeAll(specs);
-          out.append(group(help, title, specs));
-        });
-    return out + group(help, "Other options", rest);
+    for (Option.Group group : Option.Group.values()) {
+      List<OptionSpec> specs =
+          group == Option.Group.OTHER
+              ? List.copyOf(rest)
+              : specsOf(help, option -> option.group() == group);
+      rest.removeAll(specs);
+      out.append(group(help, group.title(), specs));
+    }
+    return out.toString();
   }
 
   private static String group(Help help, String title, List<OptionSpec> options) {

@@ -57,8 +57,8 @@ record CommandSuite(Path directory, Path log, Map<Option, String> given, List<St
     List<String> words = new ArrayList<>(List.of("redflag", "run"));
     all.forEach(
         (option, value) -> {
-          if (option.type() != Option.Type.FLAG || value.equals("true")) {
-            words.add("--" + option.key() + (option.type() == Option.Type.FLAG ? "" : '=' + value));
+          if (!option.type().isFlag() || value.equals("true")) {
+            words.add("--" + option.key() + (option.type().isFlag() ? "" : '=' + value));
           }
         });
     words.add("--");

@@ -1,5 +1,6 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -37,42 +38,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record LaunchOptions(Map<Option, String> texts, Options options, Suppressions suppressions) {
-  /** The options that only some detectors accept. */
-  private static final List<Option> DETECTOR_OPTIONS =
-      List.of(
-          Option.DETECTOR,
-          Option.MODE,
-          Option.RETIRE_AFTER,
-          Option.PAIR,
-          Option.PAIRS,
-          Option.ESCAPE,
-          Option.BUDGET,
-          Option.DELAY,
-          Option.SEED,
-          Option.RATE,
-          Option.CHOICE,
-          Option.SITES,
-          Option.FOR);
-
-  private static final List<Option> PATH_LISTS =
-      List.of(
-          Option.SUPPRESSIONS,
-          Option.AIM,
-          Option.PROJECT_CODE,
-          Option.TEST_CODE,
-          Option.RULES,
-          Option.CLASSDUMPDIR,
-          Option.CACHE_DIR);
-
-  private static final List<Option> PATHS =
-      List.of(
-          Option.RECORD,
-          Option.SESSION,
-          Option.BASELINE,
-          Option.PAIRS,
-          Option.REPLAY,
-          Option.SCHEDULE_DIR);
-
   /** Combines the command line's options with those of the environment, and validates them. */
   static LaunchOptions of(Map<Option, String> given) throws CommandException {
     return validate(read(given));
@@ -86,7 +51,7 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
   /** Returns the options for a run without a detector, which ignores the detectors' options. */
   static LaunchOptions withoutDetector(Map<Option, String> given) throws CommandException {
     Map<Option, String> texts = read(given);
-    texts.keySet().removeAll(DETECTOR_OPTIONS);
+    texts.keySet().removeIf(Option::isAboutDetector);
     return validate(texts);
   }
 
@@ -99,11 +64,18 @@ public record LaunchOptions(Map<Option, String> texts, Options options, Suppress
   }
 
   private static Map<Option, String> withAbsolutePaths(Map<Option, String> texts) {
-    for (Option option : PATH_LISTS) {
-      texts.computeIfPresent(option, (key, paths) -> toAbsolute(paths));
-    }
-    for (Option option : PATHS) {
-      texts.computeIfPresent(option, (key, path) -> Path.of(path).toAbsolutePath().toString());
+    for (Option option : Option.values()) {
+      // The launcher itself reads the options file and writes the JSON file.
+      boolean isForJvms =
+          option.isTakenBy(Frontend.AGENT) && option != Option.JSON && option != Option.CONFIG;
+      if (isForJvms && option.type().isPath()) {
+        texts.computeIfPresent(
+            option,
+            (key, value) ->
+                key.type().separator() == null
+                    ? Path.of(value).toAbsolutePath().toString()
+                    : toAbsolute(value));
+      }
     }
     return texts;
   }

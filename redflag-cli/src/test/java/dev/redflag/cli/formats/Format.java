@@ -54,7 +54,7 @@ enum Format {
           json: out\\u0041.json
           budget 5%
           for=5m
-          prune=no-footprints
+          prune=no-hot-sites
           stats
           """
               .getBytes(UTF_8);

@@ -30,8 +30,8 @@ class PruningIT {
   private static final List<String> SOME_OFF =
       List.of(
           "no-counted-loops:no-covered-accesses:no-local-objects",
-          "young-objects:settled-classes:no-counted-loops:no-array-fields:no-put-off-releases",
-          "no-covered-accesses:no-first-writes:no-calls-in-place");
+          "no-counted-loops:no-hot-sites",
+          "no-covered-accesses:no-single-thread");
 
   @TempDir Path directory;
 

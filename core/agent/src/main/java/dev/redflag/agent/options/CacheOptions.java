@@ -1,7 +1,6 @@
 package dev.redflag.agent.options;
 
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +12,12 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record CacheOptions(@Nullable Path directory) {
   /** Returns the options, or null if the cache is off. */
-  static @Nullable CacheOptions of(Map<Option, String> texts) throws OptionException {
-    Path directory = Options.path(Option.CACHE_DIR, texts.get(Option.CACHE_DIR));
-    String text = texts.get(Option.CACHE);
-    boolean on = text == null ? directory != null || texts.containsKey(Option.LAUNCH) : isOn(text);
+  static @Nullable CacheOptions of(OptionValues values) {
+    Path directory = values.path(Option.CACHE_DIR);
+    boolean on =
+        values.has(Option.CACHE)
+            ? values.isOn(Option.CACHE)
+            : (directory != null || values.has(Option.LAUNCH));
     return on ? new CacheOptions(directory) : null;
-  }
-
-  static boolean isOn(String text) throws OptionException {
-    return Options.flag(Option.CACHE, Map.of(Option.CACHE, text));
   }
 }

@@ -1,11 +1,7 @@
 package dev.redflag.agent.options;
 
-import dev.redflag.detectors.ProductionNames;
 import dev.redflag.runtime.site.SiteName;
-import dev.redflag.runtime.site.SiteNameException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What a run samples, and what it may spend.
@@ -26,14 +22,6 @@ public record CollideOptions(
     boolean uniform,
     List<SiteName> sites,
     long forMillis) {
-  /** Accesses a second where nothing is said. */
-  private static final double RATE = 10;
-
-  /** The delay where none is given, in milliseconds (section 3.2.3). */
-  private static final int DELAY_MILLIS = 15;
-
-  private static final double HIGHEST_RATE = 10_000;
-
   /**
    * Returns true if threads pause after near misses, and not at uniformly chosen or named sites.
    */
@@ -42,102 +30,19 @@ public record CollideOptions(
   }
 
   /** Those of a run that samples; null for every other run. */
-  static CollideOptions of(String detector, Map<Option, String> texts) throws OptionException {
-    if (!detector.equals(ProductionNames.DATA_COLLIDER)) {
-      refuse(
-          List.of(Option.RATE, Option.CHOICE, Option.SITES),
-          "detector 'datacollider'",
-          detector,
-          texts);
-      if (!detector.equals(ProductionNames.RACE_CHASER) && !ExploreOptions.takesLimits(texts)) {
-        String those = "detector 'racechaser' or 'datacollider'";
-        refuse(List.of(Option.FOR), those, detector, texts);
-      }
+  static CollideOptions of(OptionValues values) throws OptionException {
+    if (!values.isIn(Mode.DATA_COLLIDER)) {
       return null;
-    }
-    Options.refuseRecord(detector, texts);
-    if (texts.containsKey(Option.CHOICE) && texts.containsKey(Option.SITES)) {
+    } else if (values.has(Option.CHOICE) && values.has(Option.SITES)) {
       throw new OptionException("option 'choice' cannot be combined with option 'sites'");
     }
     return new CollideOptions(
-        rate(texts.get(Option.RATE)),
-        ChaseOptions.share(texts.get(Option.BUDGET)),
-        ChaseOptions.delay(texts.get(Option.DELAY), DELAY_MILLIS),
-        ChaseOptions.seed(texts.get(Option.SEED)),
-        isUniform(texts.getOrDefault(Option.CHOICE, "suspects")),
-        sites(texts.get(Option.SITES)),
-        millis(texts.get(Option.FOR)));
-  }
-
-  private static void refuse(
-      List<Option> options, String with, String detector, Map<Option, String> texts)
-      throws OptionException {
-    for (Option option : options) {
-      if (texts.containsKey(option)) {
-        throw new OptionException(
-            "option '"
-                + option.key()
-                + "' requires "
-                + with
-                + ", but the detector is '"
-                + detector
-                + "'");
-      }
-    }
-  }
-
-  private static boolean isUniform(String text) throws OptionException {
-    if (!text.equalsIgnoreCase("uniform") && !text.equalsIgnoreCase("suspects")) {
-      throw OptionException.invalid("choice", text, "suspects or uniform");
-    }
-    return text.equalsIgnoreCase("uniform");
-  }
-
-  static double rate(String text) throws OptionException {
-    if (text == null) {
-      return RATE;
-    }
-    try {
-      double rate = Double.parseDouble(text);
-      if (rate >= 0 && rate <= HIGHEST_RATE) {
-        return rate;
-      }
-    } catch (NumberFormatException e) {
-      // said below
-    }
-    throw OptionException.invalid("rate", text, "a number from 0 to 10000 (samples per second)");
-  }
-
-  static List<SiteName> sites(String text) throws OptionException {
-    List<SiteName> sites = new ArrayList<>();
-    if (text != null) {
-      String[] names = text.split(",");
-      if (names.length == 0) {
-        throw OptionException.invalid(
-            "sites", text, "names of accesses, as in the 'Pair:' line of a finding");
-      }
-      for (String site : names) {
-        try {
-          sites.add(SiteName.parse(site));
-        } catch (SiteNameException e) {
-          throw new OptionException("option 'sites': " + e.getMessage());
-        }
-      }
-    }
-    return List.copyOf(sites);
-  }
-
-  /** Reads a number of seconds, {@code 60s} or {@code 60}, or of minutes, {@code 5m}. */
-  static long millis(String text) throws OptionException {
-    if (text == null) {
-      return 0;
-    }
-    boolean minutes = text.endsWith("m");
-    String number = minutes || text.endsWith("s") ? text.substring(0, text.length() - 1) : text;
-    int count = OptionValues.wholeNumber(number, Integer.MAX_VALUE);
-    if (count > 0) {
-      return count * (minutes ? 60_000L : 1_000L);
-    }
-    throw OptionException.invalid("for", text, "a time like 60s or 5m");
+        values.get(Option.RATE, Double.class),
+        values.get(Option.BUDGET, Double.class),
+        values.count(Option.DELAY),
+        values.seed(),
+        "uniform".equals(values.text(Option.CHOICE)),
+        values.list(Option.SITES, SiteName.class),
+        values.number(Option.FOR));
   }
 }

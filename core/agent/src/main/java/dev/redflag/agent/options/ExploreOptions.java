@@ -1,13 +1,10 @@
 package dev.redflag.agent.options;
 
 import dev.redflag.analysis.explore.ScheduleFile;
-import dev.redflag.detectors.DetectorCatalog;
-import dev.redflag.text.Quotes;
 import dev.redflag.text.TestPattern;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,53 +54,30 @@ public record ExploreOptions(
     boolean showsProgress,
     @Nullable Path cacheDirectory) {
 
-  static ExploreOptions of(Map<Option, String> texts) throws OptionException {
-    boolean all = Options.flag(Option.EXPLORE, texts);
-    boolean supported = isSupported(texts);
-    boolean inPlace = Options.flag(Option.IN_PLACE, texts);
-    boolean weakMemory = Options.flag(Option.WEAK_MEMORY, texts);
-    Path replay = Options.path(Option.REPLAY, texts.get(Option.REPLAY));
-    if (!supported && (all || inPlace || weakMemory || replay != null)) {
-      throw new OptionException("exploration needs the default detector in precise mode");
-    }
-    Path cache = Options.path(Option.CACHE_DIR, texts.get(Option.CACHE_DIR));
-    boolean limited = takesLimits(texts);
+  static ExploreOptions of(OptionValues values) throws OptionException {
+    Path replay = values.path(Option.REPLAY);
+    Path cache = values.path(Option.CACHE_DIR);
     return new ExploreOptions(
-        all && replay == null,
-        Options.flag(Option.EXPLORE_MAIN, texts),
-        Options.flag(Option.WORKER, texts),
-        texts.containsKey(Option.DEEP),
-        inPlace && replay == null,
-        weakMemory,
-        supported,
-        count(Option.SCHEDULES, texts.get(Option.SCHEDULES)),
-        (limited && texts.containsKey(Option.FOR))
-            ? CollideOptions.millis(texts.get(Option.FOR))
-            : 0,
-        texts.containsKey(Option.SEED)
-            ? Long.valueOf(ChaseOptions.seed(texts.get(Option.SEED)))
-            : null,
-        Math.max(1, count(Option.JOBS, texts.get(Option.JOBS))),
-        StallOptions.of(texts),
+        values.isOn(Option.EXPLORE) && replay == null,
+        values.isOn(Option.EXPLORE_MAIN),
+        values.isOn(Option.WORKER),
+        values.has(Option.DEEP),
+        values.isOn(Option.IN_PLACE) && replay == null,
+        values.isOn(Option.WEAK_MEMORY),
+        values.isIn(Mode.EXACT),
+        values.count(Option.SCHEDULES),
+        values.isIn(Mode.EXACT) ? values.number(Option.FOR) : 0,
+        values.has(Option.SEED) ? Long.valueOf(values.seed()) : null,
+        values.count(Option.JOBS),
+        StallOptions.of(values),
         replay == null ? null : ScheduleCopies.locate(replay, cache),
-        Path.of(texts.getOrDefault(Option.SCHEDULE_DIR, Option.SCHEDULE_DIR.byDefault())),
-        !texts.containsKey(Option.FAIL_TESTS) || Options.flag(Option.FAIL_TESTS, texts),
-        totalMillis(texts.get(Option.TOTAL)),
-        Quotes.split(texts.getOrDefault(Option.NOT_EXPLORED, ""), ":"),
-        Quotes.split(texts.getOrDefault(Option.NOT_REPEATED, ""), ":"),
-        !Options.flag(Option.QUIET, texts) || Options.flag(Option.PROGRESS, texts),
+        values.get(Option.SCHEDULE_DIR, Path.class),
+        !values.has(Option.FAIL_TESTS) || values.isOn(Option.FAIL_TESTS),
+        values.number(Option.TOTAL),
+        values.patterns(Option.NOT_EXPLORED),
+        values.patterns(Option.NOT_REPEATED),
+        !values.isOn(Option.QUIET) || values.isOn(Option.PROGRESS),
         cache);
-  }
-
-  /** Parses the total time, and returns 0 if there is none. */
-  static long totalMillis(@Nullable String text) throws OptionException {
-    if (text == null) {
-      return 0;
-    } else if (!text.matches("[1-9][0-9]{0,8}[smh]?")) {
-      throw OptionException.invalid(Option.TOTAL.key(), text, "a time like 90s, 10m or 2h");
-    }
-    long seconds = text.endsWith("h") ? 3_600 : text.endsWith("m") ? 60 : 1;
-    return Long.parseLong(text.replaceFirst("[smh]", "")) * seconds * 1_000;
   }
 
   /** Returns true if a pattern leaves this class or test out of exploration. */
@@ -114,36 +88,6 @@ public record ExploreOptions(
   /** Returns the time for the search of a program, or 0 for no limit. */
   public long programMillis() {
     return (millis == 0 || totalMillis == 0) ? millis + totalMillis : Math.min(millis, totalMillis);
-  }
-
-  private static boolean isSupported(Map<Option, String> texts) throws OptionException {
-    return texts
-            .getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT)
-            .equals(DetectorCatalog.DEFAULT)
-        && !FastOptions.isFast(texts.getOrDefault(Option.MODE, "precise"))
-        && !texts.containsKey(Option.PAIRS);
-  }
-
-  /**
-   * Returns true if a seed and a time limit apply to exploration, which any marked test may ask
-   * for.
-   */
-  static boolean takesLimits(Map<Option, String> texts) throws OptionException {
-    return isSupported(texts)
-        || texts.containsKey(Option.EXPLORE)
-        || texts.containsKey(Option.REPLAY)
-        || texts.containsKey(Option.SCHEDULES);
-  }
-
-  /** Parses a positive number, and returns 0 if there is none. */
-  static int count(Option option, @Nullable String text) throws OptionException {
-    if (text == null) {
-      return 0;
-    } else if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw OptionException.invalid(
-          option.key(), text, "a whole number of at least 1, without separators");
-    }
-    return Integer.parseInt(text);
   }
 
   /** Returns the seed of a JVM's searches. Each call may return another one if none was given. */

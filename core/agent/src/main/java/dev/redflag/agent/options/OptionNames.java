@@ -28,7 +28,7 @@ public final class OptionNames {
   public static String unknown(String name) {
     List<String> names = new ArrayList<>();
     for (Option option : Option.values()) {
-      if (option.place() == Option.Place.BOTH) {
+      if (!option.isInternal() && option.isTakenBy(Frontend.AGENT)) {
         names.add(option.agentKey());
       }
     }

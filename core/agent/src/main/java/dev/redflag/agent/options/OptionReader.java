@@ -64,7 +64,7 @@ public final class OptionReader {
       throws OptionException {
     add(given);
     for (Option option : Option.values()) {
-      if (option.place() != Option.Place.INTERNAL) {
+      if (!option.isInternal()) {
         add(option, property.apply(option.property()));
         add(option, variable.apply(option.variable()));
       }
@@ -87,7 +87,7 @@ public final class OptionReader {
   public static void writeSession(Map<Option, String> options, Path folder) throws IOException {
     Properties properties = new Properties();
     for (Map.Entry<Option, String> entry : options.entrySet()) {
-      if (entry.getKey().place() != Option.Place.COMMAND
+      if (entry.getKey().isTakenBy(Frontend.AGENT)
           && entry.getKey() != Option.CONFIG
           && entry.getKey() != Option.LAUNCH) {
         properties.setProperty(entry.getKey().agentKey(), entry.getValue());
@@ -108,11 +108,11 @@ public final class OptionReader {
       int equals = part.indexOf('=');
       String name = equals < 0 ? part : part.substring(0, equals);
       Option option = agentOption(name, "the agent's argument");
-      if (option.place() == Option.Place.COMMAND) {
+      if (!option.isTakenBy(Frontend.AGENT)) {
         throw new OptionException(
             "option '" + name + "' is only available with 'redflag run', not as an agent option");
       }
-      if (equals < 0 && option.type() != Option.Type.FLAG) {
+      if (equals < 0 && !option.type().isFlag()) {
         throw new OptionException(
             "option '" + name + "' needs a value: " + name + "=" + option.type().placeholder());
       }
@@ -126,7 +126,7 @@ public final class OptionReader {
   /** The value of an option that is given twice. */
   private static String both(Option option, String name, String before, String value)
       throws OptionException {
-    String separator = OptionValues.separator(option);
+    String separator = option.type().separator();
     if (separator == null) {
       throw new OptionException("option '" + name + "' is given twice; give it once");
     }
@@ -152,7 +152,7 @@ public final class OptionReader {
       return false;
     }
     Option option = OptionNames.find(previous.substring(0, Math.max(0, previous.indexOf('='))));
-    boolean afterPattern = option != null && option.type() == Option.Type.PATTERNS;
+    boolean afterPattern = option != null && option.type().isPatterns();
     return part.contains("(") || (afterPattern && (part.contains(".") || part.contains("*")));
   }
 
@@ -178,7 +178,7 @@ public final class OptionReader {
       if (texts.containsKey(option)) {
         continue;
       }
-      String separator = OptionValues.separator(option);
+      String separator = option.type().separator();
       if (separator == null) {
         last.put(option, entry);
       } else {
@@ -195,9 +195,9 @@ public final class OptionReader {
   }
 
   private static String checked(OptionsFile.Entry entry) throws OptionException {
-    String value = OptionValues.normalize(entry.option(), entry.value());
+    String value = entry.option().type().normalize(entry.value());
     try {
-      Options.check(entry.option(), value);
+      entry.option().type().parse(entry.option().key(), value);
       return value;
     } catch (OptionException e) {
       throw new OptionException(entry.line().place() + ": " + e.getMessage());
@@ -221,7 +221,7 @@ public final class OptionReader {
   /** Takes a value unless one of higher precedence is there. */
   private void add(Option option, String text) {
     if (text != null) {
-      texts.putIfAbsent(option, OptionValues.normalize(option, text));
+      texts.putIfAbsent(option, option.type().normalize(text));
     }
   }
 }

@@ -99,7 +99,7 @@ final class OptionsFile {
     int comment = commentStart(value.startsWith("#") ? " " + value : value);
     if (comment < value.length()) {
       String before = Blanks.strip(value.substring(0, comment));
-      if (OptionValues.isPath(option) && Quotes.unquote(before).equals(before)) {
+      if (option.type().isPath() && Quotes.unquote(before).equals(before)) {
         throw line.error(
             "' # ' could be part of the path or start a comment; put the path in quotes");
       }
@@ -124,8 +124,7 @@ final class OptionsFile {
       if (escaped == 'u' && hasFourHexDigits(text, i + 1)) {
         out.append((char) Integer.parseInt(text, i + 1, i + 5, 16));
         i += 4;
-      } else if (escaped == 'u'
-          || (OptionValues.isPath(option) && SELF_ESCAPING.indexOf(escaped) < 0)) {
+      } else if (escaped == 'u' || (option.type().isPath() && SELF_ESCAPING.indexOf(escaped) < 0)) {
         throw line.error(
             "the backslash in "
                 + Excerpt.quoted(text)

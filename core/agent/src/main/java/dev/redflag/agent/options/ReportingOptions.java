@@ -1,14 +1,9 @@
 package dev.redflag.agent.options;
 
 import dev.redflag.analysis.run.FailurePolicy;
-import dev.redflag.text.Quotes;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,47 +33,34 @@ public record ReportingOptions(
     boolean checkBuildTool,
     boolean background) {
 
-  static ReportingOptions of(Map<Option, String> texts) throws OptionException {
+  static ReportingOptions of(OptionValues values) throws OptionException {
     return new ReportingOptions(
-        policy(
-            texts.getOrDefault(Option.FAIL_ON, "all"),
-            Options.flag(Option.FAIL_ON_SUSPECTED, texts)),
-        Options.flag(Option.FAIL_TESTS, texts),
-        Options.flag(Option.QUIET, texts),
-        Options.flag(Option.VERBOSE, texts),
-        layout(texts),
-        Quotes.split(texts.getOrDefault(Option.DISABLED_TESTS, ""), ":"),
-        texts.containsKey(Option.FAIL_TESTS) && !Options.flag(Option.FAIL_TESTS, texts),
-        Options.flag(Option.CHECK_BUILD_TOOL, texts),
-        texts.containsKey(Option.BACKGROUND_REPORTS)
-            ? Options.flag(Option.BACKGROUND_REPORTS, texts)
-            : (texts.containsKey(Option.LAUNCH) && !texts.containsKey(Option.SESSION)));
+        policy(values.get(Option.FAIL_ON, String.class), values.isOn(Option.FAIL_ON_SUSPECTED)),
+        values.isOn(Option.FAIL_TESTS),
+        values.isOn(Option.QUIET),
+        values.isOn(Option.VERBOSE),
+        layout(values),
+        values.patterns(Option.DISABLED_TESTS),
+        values.has(Option.FAIL_TESTS) && !values.isOn(Option.FAIL_TESTS),
+        values.isOn(Option.CHECK_BUILD_TOOL),
+        values.has(Option.BACKGROUND_REPORTS)
+            ? values.isOn(Option.BACKGROUND_REPORTS)
+            : (values.has(Option.LAUNCH) && !values.has(Option.SESSION)));
   }
 
   /** Returns the policy for a value of the option {@code fail-on}. */
   public static FailurePolicy policy(String failOn, boolean suspected) throws OptionException {
-    return switch (failOn.strip().toLowerCase(Locale.ROOT)) {
-      case "all" -> new FailurePolicy(true, true, suspected);
-      case "project" -> new FailurePolicy(false, true, suspected);
-      case "main" -> new FailurePolicy(false, false, suspected);
-      default ->
-          throw new OptionException(
-              "option 'fail-on' is '" + failOn + "', but must be all, project or main");
-    };
+    ValueType type = Option.FAIL_ON.type();
+    Object scope = type.parse(Option.FAIL_ON.key(), type.normalize(failOn));
+    return new FailurePolicy(scope.equals("all"), !scope.equals("main"), suspected);
   }
 
-  private static BuildLayout layout(Map<Option, String> texts) throws OptionException {
-    Path launch = Options.path(Option.LAUNCH, texts.get(Option.LAUNCH));
+  private static BuildLayout layout(OptionValues values) throws OptionException {
+    Path launch = values.path(Option.LAUNCH);
     BuildLayout ofBuild = launch == null ? BuildLayout.UNKNOWN : BuildLayout.read(launch);
     List<BuildLayout.Output> outputs = new ArrayList<>();
     for (Option option : List.of(Option.TEST_CODE, Option.PROJECT_CODE)) {
-      String text = texts.getOrDefault(option, "");
-      for (String name : text.isEmpty() ? new String[0] : text.split(File.pathSeparator, -1)) {
-        Path path = Options.path(option, name);
-        if (!Files.exists(path)) {
-          throw new OptionException(
-              "option '" + option.key() + "' names '" + name + "', which does not exist");
-        }
+      for (Path path : values.list(option, Path.class)) {
         outputs.add(new BuildLayout.Output(path, null, option == Option.TEST_CODE));
       }
     }

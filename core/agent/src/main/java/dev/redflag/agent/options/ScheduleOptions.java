@@ -1,11 +1,8 @@
 package dev.redflag.agent.options;
 
-import dev.redflag.detectors.DetectorCatalog;
 import dev.redflag.instrument.config.Optimization;
 import dev.redflag.instrument.config.Pruning;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,29 +20,9 @@ public record ScheduleOptions(boolean predict, boolean deadlocks, boolean atomic
       Set.of(
           Optimization.LOCAL_OBJECTS, Optimization.SINGLE_THREAD, Optimization.COMPILER_DIRECTIVES);
 
-  static ScheduleOptions of(Map<Option, String> texts) throws OptionException {
-    String detector = texts.getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT);
-    for (Option option : List.of(Option.PREDICT, Option.DEADLOCKS, Option.ATOMICITY)) {
-      if (Options.flag(option, texts) && !detector.equals(DetectorCatalog.DEFAULT)) {
-        throw new OptionException(
-            "option '"
-                + option.key()
-                + "' requires the default detector, but the detector is '"
-                + detector
-                + "'");
-      }
-    }
-    boolean predict = Options.flag(Option.PREDICT, texts);
-    if (predict && FastOptions.isFast(texts.getOrDefault(Option.MODE, "precise"))) {
-      throw new OptionException(
-          "option 'predict' needs every access, so it cannot be used in fast mode");
-    }
-    if (predict && texts.containsKey(Option.PAIRS)) {
-      throw new OptionException(
-          "option 'predict' needs every access, so it cannot be used with option 'pairs'");
-    }
+  static ScheduleOptions of(OptionValues values) {
     return new ScheduleOptions(
-        predict, Options.flag(Option.DEADLOCKS, texts), Options.flag(Option.ATOMICITY, texts));
+        values.isOn(Option.PREDICT), values.isOn(Option.DEADLOCKS), values.isOn(Option.ATOMICITY));
   }
 
   /** Returns whether any of the options is on. */

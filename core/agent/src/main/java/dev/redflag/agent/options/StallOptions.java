@@ -1,8 +1,5 @@
 package dev.redflag.agent.options;
 
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,25 +12,10 @@ import org.jspecify.annotations.NullMarked;
 public record StallOptions(boolean earlyTimeouts, long maxMillis) {
   private static final long SEARCHED_MILLIS = 1_000;
 
-  static StallOptions of(Map<Option, String> texts) throws OptionException {
-    String max = texts.get(Option.MAX_STALL);
+  static StallOptions of(OptionValues values) {
     return new StallOptions(
-        Options.flag(Option.EARLY_TIMEOUTS, texts), max == null ? -1 : millis(max));
-  }
-
-  static long millis(String text) throws OptionException {
-    Matcher time = Pattern.compile("([0-9]{1,9})(ms|s|m|h|)").matcher(text);
-    if (!time.matches()) {
-      throw OptionException.invalid(Option.MAX_STALL.key(), text, "a time like 100ms, 2s or 1m");
-    }
-    long unit =
-        switch (time.group(2)) {
-          case "ms" -> 1;
-          case "m" -> 60_000;
-          case "h" -> 3_600_000;
-          default -> 1_000;
-        };
-    return Long.parseLong(time.group(1)) * unit;
+        values.isOn(Option.EARLY_TIMEOUTS),
+        values.has(Option.MAX_STALL) ? values.number(Option.MAX_STALL) : -1);
   }
 
   /** Returns the longest stall of one thread that a search tries. */

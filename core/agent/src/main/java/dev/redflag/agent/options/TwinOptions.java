@@ -1,10 +1,8 @@
 package dev.redflag.agent.options;
 
-import dev.redflag.text.Quotes;
 import dev.redflag.text.TestPattern;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,45 +23,26 @@ public record TwinOptions(
     List<String> notRepeated,
     boolean rows,
     List<String> rowHosts) {
-  static TwinOptions of(Map<Option, String> texts) throws OptionException {
-    boolean all =
+  static TwinOptions of(OptionValues values) throws OptionException {
+    List<String> hosts = new ArrayList<>(values.patterns(Option.ROW_HOSTS));
+    hosts.addAll(values.patterns(Option.ALLOWED_HOSTS));
+    return new TwinOptions(
         isOn(
             Option.TWINS,
-            texts,
-            "; to explore the twins of one test, annotate it with @Twins and @Explore");
-    return new TwinOptions(
-        all,
-        Options.patterns(Option.THREAD_SAFE, texts.getOrDefault(Option.THREAD_SAFE, "")),
-        Quotes.split(texts.getOrDefault(Option.NOT_TWINNED, ""), ":"),
-        Quotes.split(texts.getOrDefault(Option.NOT_REPEATED, ""), ":"),
-        isOn(Option.ROWS, texts, ""),
-        hosts(texts));
-  }
-
-  private static List<String> hosts(Map<Option, String> texts) throws OptionException {
-    List<String> hosts = new ArrayList<>();
-    for (Option option : List.of(Option.ROW_HOSTS, Option.ALLOWED_HOSTS)) {
-      hosts.addAll(Quotes.split(Options.patterns(option, texts.getOrDefault(option, "")), ":"));
-    }
-    return List.copyOf(hosts);
+            values,
+            "; to explore the twins of one test, annotate it with @Twins and @Explore"),
+        values.joinedPatterns(Option.THREAD_SAFE),
+        values.patterns(Option.NOT_TWINNED),
+        values.patterns(Option.NOT_REPEATED),
+        isOn(Option.ROWS, values, ""),
+        List.copyOf(hosts));
   }
 
   /** A JVM that runs schedules twins only the marked tests, because assertions count there. */
-  private static boolean isOn(Option option, Map<Option, String> texts, String hint)
+  private static boolean isOn(Option option, OptionValues values, String hint)
       throws OptionException {
-    boolean isOn =
-        Options.flag(option, texts)
-            && !Options.flag(Option.WORKER, texts)
-            && !texts.containsKey(Option.REPLAY);
-    String detector = texts.getOrDefault(Option.DETECTOR, "");
-    if (isOn && Options.OF_SOME_EVENTS.contains(detector)) {
-      throw new OptionException(
-          "option '"
-              + option.key()
-              + "' needs a detector that sees all events, which '"
-              + detector
-              + "' does not");
-    } else if (isOn && Options.flag(Option.EXPLORE, texts)) {
+    boolean isOn = values.isOn(option) && !values.isOn(Option.WORKER) && !values.has(Option.REPLAY);
+    if (isOn && values.isOn(Option.EXPLORE)) {
       throw new OptionException(
           "options '" + option.key() + "' and 'explore' need separate runs" + hint);
     }

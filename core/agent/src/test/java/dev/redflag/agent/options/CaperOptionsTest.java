@@ -5,20 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CaperOptionsTest {
+  private static CaperOptions read(String detector, Map<Option, String> others)
+      throws OptionException {
+    Map<Option, String> texts = new EnumMap<>(others);
+    texts.put(Option.DETECTOR, detector);
+    return Options.of(texts).caper();
+  }
+
   @Test
   void escapeIsOnOrOffAndNeedsCaper(@TempDir Path directory) throws Exception {
     String pairs = Files.createFile(directory.resolve("program.pairs")).toString();
-    assertThat(CaperOptions.of("caper", Map.of(Option.PAIRS, pairs)).escape()).isTrue();
+    assertThat(read("caper", Map.of(Option.PAIRS, pairs)).escape()).isTrue();
     Map<Option, String> off = Map.of(Option.PAIRS, pairs, Option.ESCAPE, "off");
-    assertThat(CaperOptions.of("caper", off).escape()).isFalse();
-    assertThatThrownBy(() -> CaperOptions.of("fasttrack", off)).hasMessageContaining("'caper'");
-    assertThatThrownBy(
-            () -> CaperOptions.of("caper", Map.of(Option.PAIRS, pairs, Option.ESCAPE, "half")))
+    assertThat(read("caper", off).escape()).isFalse();
+    assertThatThrownBy(() -> read("fasttrack", off)).hasMessageContaining("'caper'");
+    assertThatThrownBy(() -> read("caper", Map.of(Option.PAIRS, pairs, Option.ESCAPE, "half")))
         .hasMessageContaining("'escape'");
   }
 

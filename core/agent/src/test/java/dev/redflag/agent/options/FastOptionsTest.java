@@ -35,7 +35,7 @@ class FastOptionsTest {
         "mode=fast,retireAfter=0 | must be a number from 1 to 60000",
         "mode=fast,retireAfter=99999999999 | must be a number from 1 to 60000",
         "mode=fast,detector=eraser | requires detector 'fasttrack' or 'racetrack'",
-        "mode=fast,record=run.trace | option 'record' needs all accesses",
+        "mode=fast,record=run.trace | option 'record' requires a detector that checks all accesses in precise mode",
       })
   void aWrongOptionIsNamed(String argument, String message) {
     assertThatThrownBy(() -> parse(argument)).hasMessageContaining(message);

@@ -48,17 +48,36 @@ class OptionReaderTest {
 
   @Test
   void optimizationsAreTurnedOffOneByOne() throws OptionException {
-    assertThat(read("prune=no-counted-loops:no-footprints:young-objects").pruning().optimizations())
+    assertThat(read("prune=no-counted-loops:no-hot-sites").pruning().optimizations())
         .isEqualTo(
-            EnumSet.complementOf(
-                EnumSet.of(
-                    Optimization.COUNTED_LOOPS,
-                    Optimization.FOOTPRINTS,
-                    Optimization.SETTLED_CLASSES)));
+            EnumSet.complementOf(EnumSet.of(Optimization.COUNTED_LOOPS, Optimization.HOT_SITES)));
     assertThat(read("prune=off").pruning().optimizations()).isEmpty();
     assertThatThrownBy(() -> read("prune=no-loops"))
         .isInstanceOf(OptionException.class)
         .hasMessageContainingAll("'no-loops'", "no-counted-loops");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2h, 7200000", "5M, 300000", "90s, 90000", "90, 90000", "1500ms, 1500"})
+  void everyDurationHasTheSameUnits(String text, long millis) throws OptionException {
+    ExploreOptions explore = read("for=" + text + ",total=" + text + ",maxStall=" + text).explore();
+    assertThat(explore.millis()).isEqualTo(millis);
+    assertThat(explore.totalMillis()).isEqualTo(millis);
+    assertThat(explore.stalls().maxMillis()).isEqualTo(millis);
+    assertThat(read("detector=datacollider,for=" + text).collide().forMillis()).isEqualTo(millis);
+  }
+
+  @Test
+  void aFlagThatIsOffNeedsNoMode() throws OptionException {
+    assertThat(read("detector=djit,predict=false,explore=off").schedule().any()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theDefaultsOfEachFrontEndAreValid(Frontend frontend) throws OptionException {
+    Map<Option, String> texts = new EnumMap<>(Option.class);
+    Option.addDefaults(frontend, texts);
+    assertThat(Options.of(texts).parsed().given()).allMatch(option -> option.isTakenBy(frontend));
   }
 
   @Test
@@ -169,7 +188,7 @@ class OptionReaderTest {
 
   @Test
   void aPairWithALineBreakIsQuotedOnOneLine() {
-    assertThatThrownBy(() -> Options.check(Option.PAIR, "a\nb"))
+    assertThatThrownBy(() -> Option.PAIR.type().parse("pair", "a\nb"))
         .hasMessageContaining("pair 'a?b' is not");
   }
 
@@ -184,9 +203,9 @@ class OptionReaderTest {
         "detector=racechaser|detector 'racechaser' needs the option 'pair'",
         "detector=fullhb:tracking|detector 'fullhb:tracking' needs the option 'pair'",
         "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),seed=1|option 'seed' requires",
-        "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),record=x|option 'record' needs",
+        "detector=litehb,pair=a.C.m(C.java:1),a.C.m(C.java:1),record=x|option 'record' requires",
         "detector=litehb:all|but must be one of",
-        "pair=a.C.m(C.java:1),a.C.m(C.java:1)|option 'pair' requires detector 'racechaser',",
+        "pair=a.C.m(C.java:1),a.C.m(C.java:1)|option 'pair' requires detector 'racechaser' or",
         "budget=2%|option 'budget' requires mode 'fast', or detector 'racechaser' or 'datacollider'",
         "detector=djit,seed=3|option 'seed' requires detector 'racechaser' or",
         "history=0|option 'history' is '0', but must be a number of accesses from 1 to 4096",
@@ -195,13 +214,13 @@ class OptionReaderTest {
         "detector=racechaser,pair=a.C|option 'pair': pair 'a.C' is not two sites",
         "detector=racechaser,pair=a.C.m(C.java:1)#read,a.C.m(C.java:1)#read|option 'pair': pair"
             + " 'a.C.m(C.java:1)#read,a.C.m(C.java:1)#read' is two reads, which cannot race",
-        "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),record=x|option 'record' needs",
+        "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),record=x|option 'record' requires",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),budget=x|option 'budget' is 'x'",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),budget=101|option 'budget' is",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),delay=0|option 'delay' is '0'",
         "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),seed=1.5|option 'seed' is '1.5'",
         "rate=5|option 'rate' requires detector 'datacollider', but the detector is 'fasttrack'",
-        "detector=datacollider,record=x|option 'record' needs",
+        "detector=datacollider,record=x|option 'record' requires",
         "choice=uniform|option 'choice' requires detector 'datacollider'",
         "detector=datacollider,choice=cold|option 'choice' is 'cold', but must be suspects or uniform",
         "detector=datacollider,choice=uniform,sites=a.B.c(B.java:1)|option 'choice' cannot be combined with option 'sites'",
@@ -209,13 +228,18 @@ class OptionReaderTest {
         "detector=datacollider,budget=200%|option 'budget' is '200%', but must be a"
             + " percentage from 0 to 100, like 5%",
         "detector=datacollider,sites=a.C|option 'sites': site 'a.C' is not of the form",
-        "mode=fast,for=60s|option 'for' requires detector 'racechaser' or 'datacollider', but the",
-        "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),for=1h|option 'for' is '1h'",
-        "detector=datacollider,for=1h|option 'for' is '1h', but must be a time like 60s or 5m",
+        "mode=fast,for=60s|option 'for' requires detector 'racechaser' or 'datacollider', or the default detector in precise mode",
+        "detector=racechaser,pair=a.C.m(C.java:1),a.C.m(C.java:1),for=1d|option 'for' is '1d'",
+        "detector=datacollider,for=1d|option 'for' is '1d', but must be a time like 60s, 5m or 2h",
+        "total=500ms|option 'total' is '500ms', but must be a time like 60s, 5m or 2h, and at least 1s",
+        "prune=no-footprints|no-compiler-directives, no-counted-loops",
+        "prune=young-objects|option 'prune' is 'young-objects', but must be on or off",
+        "mode=fast,predict|but the detector is 'fasttrack' in fast mode",
+        "detector=djit,deadlocks|option 'deadlocks' requires the default detector",
         "detector=caper|detector 'caper' needs the option 'pairs'",
         "pairs=x,detector=datacollider|option 'pairs' requires detector 'caper', or a detector that",
         "detector=caper,pairs=/none/there|cannot read the pairs file '/none/there'",
-        "detector=caper,pairs=x,record=y|option 'record' needs a detector that sees all events",
+        "detector=caper,pairs=x,record=y|option 'record' requires a detector that checks all accesses",
         "stats=maybe|option 'stats' is 'maybe', but must be true or false",
         "includes=a b|has ' ' in 'a b', but takes class names with * and ?",
         "excludes=a/b|has '/' in 'a/b', but takes class names with * and ?",

@@ -38,7 +38,7 @@ class OptionsDocTest {
         | --- | --- | --- | --- | --- | --- |
         """);
     for (Option option : Option.values()) {
-      if (option.place() != Option.Place.INTERNAL) {
+      if (!option.isInternal()) {
         row(out, option);
       }
     }
@@ -48,6 +48,8 @@ class OptionsDocTest {
     out.append(
         """
         Some take settings, as in `multirace:objects:array=16`. See [Detectors](detectors.md).
+
+        A time is a whole number with the unit `ms`, `s`, `m` or `h`, as in `90s` or `2h`. Without a unit, it counts seconds.
 
         If several JVMs of one run use the same `record` or `session` file, the first JVM writes to it.
         Each other JVM inserts its process id before the file name's extension.
@@ -71,15 +73,21 @@ class OptionsDocTest {
   }
 
   private static void row(StringBuilder out, Option option) {
-    boolean flag = option.type() == Option.Type.FLAG;
-    boolean command = option.place() == Option.Place.COMMAND;
-    String value = flag ? "" : option.type().placeholder();
+    boolean flag = option.type().isFlag();
+    boolean command = !option.isTakenBy(Frontend.AGENT);
+    String value = flag ? "" : option.type().placeholder().replace("|", "\\|");
     out.append("| `--").append(option.key()).append(flag ? "" : " " + value).append("` | `");
     out.append(option.agentKey())
         .append(flag ? "" : "=" + value)
         .append(command ? "` (file only)" : "`");
     out.append(" | ").append(command ? "" : "`" + option.property() + "`");
     out.append(" | `").append(option.variable()).append("` | ");
-    out.append(option.byDefault()).append(" | ").append(option.sentence()).append(" |\n");
+    out.append(option.byDefault()).append(" | ").append(option.sentence());
+    if (!option.requiredModes().isEmpty()) {
+      out.append(" Needs ")
+          .append(Mode.describe(option.requiredModes()).replace('\'', '`'))
+          .append('.');
+    }
+    out.append(" |\n");
   }
 }

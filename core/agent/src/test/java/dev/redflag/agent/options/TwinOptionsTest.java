@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TwinOptionsTest {
   private static TwinOptions parse(String argument) throws OptionException {
-    return TwinOptions.of(OptionReader.read(argument, name -> null, name -> null));
+    return Options.of(OptionReader.read(argument, name -> null, name -> null)).twins();
   }
 
   @Test

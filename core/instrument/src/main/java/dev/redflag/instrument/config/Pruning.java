@@ -15,10 +15,6 @@ public record Pruning(Set<Optimization> optimizations, boolean wholeArrays) {
   /** All such work is left out. */
   public static final Pruning ON = new Pruning(Set.of(Optimization.values()));
 
-  /** The default. The optimizations that it lacks also have a switch that turns them on. */
-  public static final Pruning DEFAULT =
-      ON.without(Optimization.YOUNG_OBJECTS).without(Optimization.SETTLED_CLASSES);
-
   /** All accesses are checked, for comparison. */
   public static final Pruning OFF = new Pruning(Set.of());
 
@@ -36,13 +32,6 @@ public record Pruning(Set<Optimization> optimizations, boolean wholeArrays) {
   /** Whether an optimization is on. */
   public boolean has(Optimization optimization) {
     return optimizations.contains(optimization);
-  }
-
-  /** Returns a copy in which one more optimization is on. */
-  public Pruning with(Optimization optimization) {
-    Set<Optimization> more = EnumSet.of(optimization);
-    more.addAll(optimizations);
-    return new Pruning(more, wholeArrays);
   }
 
   /** The same with one more turned off. */
