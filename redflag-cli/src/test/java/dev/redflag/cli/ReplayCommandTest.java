@@ -186,6 +186,35 @@ class ReplayCommandTest {
   }
 
   @Test
+  void aBaselineDoesNotOutliveASuppression() throws IOException {
+    String trace = std(STD);
+    Path json = folder.resolve("suppressed.json");
+    Path known = folder.resolve("known.txt");
+    Path rules =
+        Files.writeString(
+            folder.resolve("rules.txt"), "[x]\nreason = soon\nexpires = 2999-01-01\nField *\n");
+    assertThat(replay("--suppressions", rules.toString(), "--json", json.toString(), trace))
+        .isZero();
+    assertThat(Main.commandLine().execute("baseline", known.toString(), json.toString())).isZero();
+    Files.writeString(rules, Files.readString(rules).replace("2999", "2020"));
+
+    assertThat(replay("--suppressions", rules.toString(), "--baseline", known.toString(), trace))
+        .isEqualTo(66);
+  }
+
+  @Test
+  void aBaselineThatIsWrittenAgainKeepsWhatItCovered() throws IOException {
+    String trace = std(STD);
+    String json = folder.resolve("run.json").toString();
+    String known = folder.resolve("known.txt").toString();
+    replay("--json", json, trace);
+    for (int round = 0; round < 2; round++) {
+      assertThat(Main.commandLine().execute("baseline", known, json)).isZero();
+      assertThat(replay("--baseline", known, "--json", json, trace)).isZero();
+    }
+  }
+
+  @Test
   void theShippedSuppressionsHoldUnlessRefused() throws IOException {
     String trace = std(STD.replace("(x)", "(io.netty.util.ResourceLeakDetector.leakCheckCnt)"));
     assertThat(replay(trace)).isZero();

@@ -1,5 +1,7 @@
 package dev.redflag.cli.command;
 
+import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.suppress.Baseline;
 import dev.redflag.cli.launch.OutputFiles;
@@ -46,11 +48,17 @@ final class BaselineCommand extends Subcommand {
     Run run = input.read(files);
     try {
       Files.createDirectories(out.toAbsolutePath().getParent());
-      Files.writeString(out, Baseline.of(run.results()));
+      Files.writeString(
+          out, Baseline.of(run.results().stream().filter(BaselineCommand::needsBaseline).toList()));
     } catch (IOException e) {
       throw CommandException.usage("cannot write the baseline '" + out + "'; check its path");
     }
     input.failIfDamaged();
     return ExitStatus.FINE;
+  }
+
+  /** A line for a suppressed result would go on hiding it after the suppression has expired. */
+  private static boolean needsBaseline(Result result) {
+    return result.suppression() == null || result.suppression().equals(Finding.BASELINE);
   }
 }
