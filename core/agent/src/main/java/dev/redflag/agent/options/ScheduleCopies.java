@@ -1,11 +1,11 @@
 package dev.redflag.agent.options;
 
+import dev.redflag.text.PrivateDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +27,7 @@ public final class ScheduleCopies {
   public static void keep(Collection<Path> files, @Nullable Path cache) {
     for (Path file : files) {
       try {
-        Files.createDirectories(UserCache.resolve(cache, "schedules"));
-        Files.copy(file, copyOf(file, cache), StandardCopyOption.REPLACE_EXISTING);
+        Files.write(copyOf(file, cache), Files.readAllBytes(file));
       } catch (IOException e) {
         // The original still replays.
       }
@@ -39,7 +38,7 @@ public final class ScheduleCopies {
   }
 
   private static void deleteOld(@Nullable Path cache) {
-    try (Stream<Path> copies = Files.list(UserCache.resolve(cache, "schedules"))) {
+    try (Stream<Path> copies = Files.list(directory(cache).path())) {
       long oldest = System.currentTimeMillis() - MAX_AGE_MILLIS;
       copies.map(Path::toFile).filter(copy -> copy.lastModified() < oldest).forEach(File::delete);
     } catch (IOException e) {
@@ -60,7 +59,11 @@ public final class ScheduleCopies {
 
   private static Path copyOf(Path file, @Nullable Path cache) throws IOException {
     byte[] name = file.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
-    return UserCache.resolve(cache, "schedules")
-        .resolve(UUID.nameUUIDFromBytes(name) + ".schedule");
+    return directory(cache).file(UUID.nameUUIDFromBytes(name) + ".schedule");
+  }
+
+  /** A schedule names the code that its replay runs, so no other user may have written it. */
+  private static PrivateDirectory directory(@Nullable Path cache) throws IOException {
+    return PrivateDirectory.open(UserCache.resolve(cache, "schedules"));
   }
 }

@@ -71,6 +71,7 @@ interface Connections extends AutoCloseable {
         pragmas.put("synchronous", "FULL");
         pragmas.put("transaction_mode", "IMMEDIATE");
       }
+      SqliteLibrary.unpackPrivately();
       source = new SQLiteDataSource(new SQLiteConfig(pragmas));
       source.setUrl(address.url());
       connection = connect();

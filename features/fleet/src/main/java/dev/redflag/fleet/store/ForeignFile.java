@@ -48,6 +48,7 @@ final class ForeignFile {
     Properties pragmas = new Properties();
     pragmas.put("busy_timeout", BUSY_MILLIS);
     pragmas.put("open_mode", "1"); // SQLITE_OPEN_READONLY
+    SqliteLibrary.unpackPrivately();
     SQLiteDataSource source = new SQLiteDataSource(new SQLiteConfig(pragmas));
     source.setUrl("jdbc:sqlite:" + name);
     try (Connection connection = source.getConnection()) {

@@ -1,5 +1,6 @@
 package dev.redflag.fleet.store;
 
+import dev.redflag.text.PrivateDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,20 +17,22 @@ import org.sqlite.util.LibraryLoaderUtil;
 final class SqliteLibrary {
   private static final String PATH = "org.sqlite.lib.path";
   private static final String NAME = "org.sqlite.lib.name";
+  private static final String UNPACK_TO = "org.sqlite.tmpdir";
   private static final String VERSION = "/sqlite-jdbc.properties";
 
   private SqliteLibrary() {}
 
   /**
    * Has the driver load the library from a folder; unpacks it where it is not there yet. Where that
-   * fails, and where the library is one that this machine cannot load, the driver unpacks its own.
+   * fails or another user can write there, and where the library is one that this machine cannot
+   * load, the driver unpacks its own.
    */
   static void keepIn(Path folder) {
     if (System.getProperty(PATH) != null) {
       return; // the user's own
     }
     try {
-      Path library = folder.toAbsolutePath().resolve(name());
+      Path library = PrivateDirectory.open(folder).file(name());
       if (!Files.exists(library)) {
         unpack(library);
       }
@@ -37,6 +40,22 @@ final class SqliteLibrary {
       System.setProperty(NAME, library.getFileName().toString());
     } catch (IOException e) {
       return; // the driver says what it cannot do
+    }
+  }
+
+  /**
+   * Makes the driver unpack its own library into a private directory, and not directly into the
+   * shared temporary one.
+   */
+  static synchronized void unpackPrivately() {
+    if (System.getProperty(PATH) == null && System.getProperty(UNPACK_TO) == null) {
+      try {
+        Path directory = Files.createTempDirectory("redflag-sqlite");
+        directory.toFile().deleteOnExit();
+        System.setProperty(UNPACK_TO, directory.toString());
+      } catch (IOException e) {
+        // The driver cannot unpack there either, and reports that.
+      }
     }
   }
 
@@ -61,7 +80,6 @@ final class SqliteLibrary {
   private static void unpack(Path library) throws IOException {
     String resource =
         LibraryLoaderUtil.getNativeLibResourcePath() + "/" + LibraryLoaderUtil.getNativeLibName();
-    Files.createDirectories(library.getParent());
     Path unfinished = Files.createTempFile(library.getParent(), "sqlite-", ".tmp");
     try (InputStream in = SQLiteDataSource.class.getResourceAsStream(resource)) {
       if (in == null) {

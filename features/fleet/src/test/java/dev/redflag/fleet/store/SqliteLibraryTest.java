@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library that a machine keeps. */
 class SqliteLibraryTest {
@@ -77,5 +82,23 @@ class SqliteLibraryTest {
     Path file = Files.writeString(folder.resolve("file"), "no folder");
     SqliteLibrary.keepIn(file);
     assertThat(System.getProperty(PATH)).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "..", "library"})
+  @DisabledOnOs(OS.WINDOWS)
+  void isNotTakenIfAnotherUserCanReplaceIt(String writable) throws Exception {
+    Path spool = folder.resolve("spool");
+    SqliteLibrary.keepIn(spool);
+    Path open = spool.resolve(writable.replace("library", System.getProperty(NAME)));
+    Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxrwxrwx"));
+    forget();
+
+    SqliteLibrary.keepIn(spool);
+    SqliteLibrary.unpackPrivately();
+
+    assertThat(System.getProperty(PATH)).isNull();
+    assertThat(Files.getPosixFilePermissions(Path.of(System.getProperty("org.sqlite.tmpdir"))))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 }
