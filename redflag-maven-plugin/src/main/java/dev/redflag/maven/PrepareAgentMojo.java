@@ -41,7 +41,8 @@ public final class PrepareAgentMojo extends RedflagMojo {
     String flag = reactor.preparedRuns().prepare(other, checked, session, project);
     project.getProperties().setProperty("redflag.argLine", flag);
     DeepBuild deep = reactor.deep();
-    if (deep != null && !deep.hasRun(other.directory())) {
+    boolean isFirst = reactor.preparedRuns().tryStart(other);
+    if (deep != null && isFirst) {
       deep.add(new MavenSuite(session, project, Runner.SUREFIRE, other.directory()));
     }
   }

@@ -7,8 +7,10 @@ import dev.redflag.build.BuildOptions;
 import dev.redflag.build.DeepBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,17 +85,25 @@ final class TestExecutions {
 
   void started(ExecutionEvent event) {
     try {
+      if (event.getMojoExecution().getGoal().equals("clean")) {
+        runs.save(event.getProject());
+      }
       noteOtherRunner(event);
       for (Key key : keysOf(event)) {
         BuildOptions options = watched.get(key);
         reached.add(key);
+        if (options == null) {
+          continue;
+        }
         DeepBuild search = deep;
-        if (search != null && search.hasRun(runOf(event).directory())) {
-          // A phase of the command line follows the goal deep, whose tests have passed.
+        TestRun run = runs.runOf(event.getProject(), event.getMojoExecution(), parametersOf(event));
+        boolean isRepeated = !isSkipped(event) && !runs.tryStart(run);
+        if (search != null && isRepeated) {
+          // The search has these tests already, and may have ended.
           MojoExecution execution = event.getMojoExecution();
           execution.setConfiguration(changed(execution, Map.of("skipTests", "true")));
-        } else if (options != null) {
-          Started started = addAgent(event, options);
+        } else {
+          Started started = addAgent(event, run, options);
           if (search != null && !isSkipped(event)) {
             search.add(
                 new MavenSuite(
@@ -121,11 +131,10 @@ final class TestExecutions {
     }
   }
 
-  private Started addAgent(ExecutionEvent event, BuildOptions options)
+  private Started addAgent(ExecutionEvent event, TestRun run, BuildOptions options)
       throws BuildException, IOException, ExpressionEvaluationException {
     MojoExecution execution = event.getMojoExecution();
     MavenProject module = event.getProject();
-    TestRun run = runOf(event);
     String flag = runs.prepare(run, options, event.getSession(), module);
     Xpp3Dom original = execution.getConfiguration();
     // The agent must know this, because a trimmed stack trace shows only the failure's message.
@@ -141,12 +150,18 @@ final class TestExecutions {
     return new Started(run, TestReports.in(reports), original);
   }
 
-  private static TestRun runOf(ExecutionEvent event) {
-    MojoExecution execution = event.getMojoExecution();
-    String name =
-        String.join(
-            "-", execution.getArtifactId(), execution.getGoal(), execution.getExecutionId());
-    return Reactor.runOf(event.getProject(), name.replaceAll("[^\\w.-]", "_"));
+  /** Returns an execution's parameters as texts. Maven's own objects among them count as equal. */
+  private static List<String> parametersOf(ExecutionEvent event)
+      throws ExpressionEvaluationException {
+    List<String> parameters = new ArrayList<>();
+    for (Xpp3Dom parameter : event.getMojoExecution().getConfiguration().getChildren()) {
+      Object value =
+          parameter.getChildCount() > 0 ? parameter.toString() : evaluate(event, parameter);
+      if (value instanceof String || value instanceof File || value instanceof Boolean) {
+        parameters.add(parameter.getName() + '=' + value);
+      }
+    }
+    return parameters;
   }
 
   /** Returns the configuration of an execution with other values for the parameters that it has. */
@@ -169,19 +184,24 @@ final class TestExecutions {
       throws ExpressionEvaluationException {
     Xpp3Dom configuration = event.getMojoExecution().getConfiguration();
     Xpp3Dom element = configuration == null ? null : configuration.getChild(parameter);
-    if (element == null) {
-      return "";
-    }
+    return element == null ? "" : Objects.toString(evaluate(event, element), "");
+  }
+
+  private static @Nullable Object evaluate(ExecutionEvent event, Xpp3Dom element)
+      throws ExpressionEvaluationException {
     PluginParameterExpressionEvaluator evaluator =
         new PluginParameterExpressionEvaluator(event.getSession(), event.getMojoExecution());
     Object value = evaluator.evaluate(element.getValue());
-    if (value == null) {
-      value = evaluator.evaluate(element.getAttribute("default-value"));
-    }
-    return value == null ? "" : value.toString();
+    return value != null ? value : evaluator.evaluate(element.getAttribute("default-value"));
   }
 
   void finished(ExecutionEvent event) {
+    try {
+      runs.restore(event.getProject());
+    } catch (IOException e) {
+      throw new IllegalStateException(
+          "Redflag has lost the results of the tests: " + e.getMessage(), e);
+    }
     for (Key key : keysOf(event)) {
       Started started = running.remove(key);
       if (started != null) {
@@ -195,9 +215,8 @@ final class TestExecutions {
         try {
           List<Path> written = started.reports().writtenSince();
           if (!written.isEmpty()) {
-            started.run().markTestsRan(nameOf(event));
+            runs.markTestsRan(started.run(), nameOf(event));
           }
-
         } catch (IOException e) {
           log.error("Redflag cannot read the test reports in " + started.reports().directory(), e);
         }

@@ -57,11 +57,6 @@ public final class DeepBuild {
     }
   }
 
-  /** Returns true if the tests whose results are in a directory have run in this build. */
-  public boolean hasRun(Path directory) {
-    return suites.stream().anyMatch(suite -> suite.directory().equals(directory));
-  }
-
   public DeepRun run() {
     return run;
   }
