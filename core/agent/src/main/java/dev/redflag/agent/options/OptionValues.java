@@ -32,7 +32,9 @@ public record OptionValues(Map<Option, Object> values, Set<Option> given, Set<Mo
     Set<Option> given = EnumSet.noneOf(Option.class);
     given.addAll(texts.keySet());
     for (Option option : given) {
-      if (!option.type().isFlag() || Options.flag(option, texts)) {
+      // A misspelt value comes before a wrong mode, and a wrong mode before a missing file.
+      boolean isOff = !option.type().isPath() && parseAlone(option, texts).equals(false);
+      if (!isOff || !option.type().isFlag()) {
         checkModes(option, modes, detector);
       }
     }
@@ -46,7 +48,7 @@ public record OptionValues(Map<Option, Object> values, Set<Option> given, Set<Mo
     return new OptionValues(values, given, modes);
   }
 
-  /** Parses an option whose default is the same in every mode. */
+  /** Parses an option that is given, or whose default is the same in every mode. */
   private static Object parseAlone(Option option, Map<Option, String> texts)
       throws OptionException {
     return option.type().parse(option.key(), texts.getOrDefault(option, option.byDefault()));
