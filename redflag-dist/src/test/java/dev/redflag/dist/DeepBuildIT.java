@@ -3,6 +3,7 @@ package dev.redflag.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -237,5 +238,29 @@ class DeepBuildIT {
     assertThat(project.sample.read("target/redflag/deep/index.html"))
         .containsSubsequence(
             "<b>Suspected:</b> <a href=\"#", "Repeat: <code", "Not checked", "class=\"headline\"");
+  }
+
+  @Test
+  void noCommandShowsAValueThatCouldBeASecret() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.test("class TicketsTest { @Test void counts() { Tickets.next(); } }");
+    String secret = "-Ddb.url=jdbc:oracle:thin:scott/MADE-UP@db";
+
+    String ofPlugin = project.run("deep", secret).failed();
+    String ofCommand =
+        project
+            .paste("redflag deep -- " + String.join(" ", Maven.command("test", secret)))
+            .failed();
+
+    assertThat(ofPlugin + ofCommand).doesNotContain("MADE-UP");
+    for (String report : List.of("target/redflag/deep", "redflag-report")) {
+      assertThat(project.sample.read(report + "/index.html"))
+          .contains("ARG_DB_URL")
+          .doesNotContain("MADE-UP");
+    }
+    String repeat = SmallProject.repeatsIn(ofCommand).get(0);
+    assertThat(project.paste(repeat).failed()).contains("ARG_DB_URL: supply this value");
+    assertThat(project.paste("ARG_DB_URL=x; " + repeat).endedWith(66))
+        .contains("a data race was found");
   }
 }

@@ -62,7 +62,7 @@ record CommandSuite(Path directory, Path log, Map<Option, String> given, List<St
           }
         });
     words.add("--");
-    words.addAll(BuildCommand.onlyTesting(command, selection.classes()));
+    words.addAll(PrintedCommand.words(BuildCommand.onlyTesting(command, selection.classes())));
     return ShellWords.join(words);
   }
 }

@@ -125,7 +125,7 @@ public final class Diagnosis {
     Launch.Attempt attempt = new Launch(Map.of(), words).attempt();
     Trial trial = attempt.trial();
     Run run = trial.outcome().merged(new Tool(Version.text(), "", ""));
-    out.println("The command '" + String.join(" ", words) + "' ended with " + trial.status());
+    out.println("The command '" + PrintedCommand.text(words) + "' ended with " + trial.status());
     attached(trial);
     if (!trial.jvms().isEmpty()) {
       out.println("Findings: " + run.open() + ", and " + run.suppressed() + " suppressed");
@@ -145,7 +145,10 @@ public final class Diagnosis {
   private void attached(Trial trial) {
     List<String> lines = new ArrayList<>();
     for (SessionFolder.Jvm jvm : trial.jvms()) {
-      String runs = jvm.command().isEmpty() ? "no main class" : jvm.command();
+      String runs =
+          jvm.command().isEmpty()
+              ? "no main class"
+              : PrintedCommand.text(List.of(jvm.command().split(" +")));
       lines.add("process " + jvm.pid() + ", Java " + jvm.version() + ": " + runs);
     }
     list("Attached to " + lines.size() + (lines.size() == 1 ? " JVM" : " JVMs"), lines);

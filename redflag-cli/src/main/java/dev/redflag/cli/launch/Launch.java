@@ -298,7 +298,7 @@ public final class Launch {
   }
 
   private String whyNoJvm(Trial trial) {
-    String ended = "'" + String.join(" ", command) + "' ended with status " + trial.status();
+    String ended = "'" + PrintedCommand.text(command) + "' ended with status " + trial.status();
     return trial.buildTool()
         ? "no test JVM was checked: "
             + ended

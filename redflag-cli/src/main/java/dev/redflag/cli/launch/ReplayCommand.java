@@ -9,8 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The command that replays a failed schedule of a launch. It is only printed and never stored,
- * because the program's arguments may be secret.
+ * The command that replays a failed schedule of a launch.
  *
  * @param given the options of the command line
  */
@@ -43,7 +42,7 @@ record ReplayCommand(Map<Option, String> given, List<String> command) {
       }
     }
     words.add("--");
-    words.addAll(command);
+    words.addAll(PrintedCommand.words(command));
     return ShellWords.join(words);
   }
 }

@@ -118,7 +118,7 @@ public record SteeredRun(
         throw new CommandException(
             ExitStatus.NOT_ATTACHED,
             "no JVM was checked: '"
-                + String.join(" ", command)
+                + PrintedCommand.text(command)
                 + "' started no JVM that loads the agent");
       }
       if (ended
@@ -127,7 +127,7 @@ public record SteeredRun(
         throw new CommandException(
             ExitStatus.NOT_ATTACHED,
             "no class was checked: '"
-                + String.join(" ", command)
+                + PrintedCommand.text(command)
                 + "' ended with status "
                 + process.exitValue()
                 + " without loading a class of the program");
