@@ -1,6 +1,7 @@
 package dev.redflag.agent;
 
 import dev.redflag.agent.boot.FailedStart;
+import dev.redflag.agent.lifecycle.CarrierPins;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.lifecycle.ModuleAccess;
 import dev.redflag.agent.mode.AgentMode;
@@ -48,6 +49,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
         BuildToolMark.leave(options.launch(), tool); // Notifies the launcher.
       } else {
         ModuleAccess.open(instrumentation);
+        CarrierPins.install(instrumentation);
         refuseTrainingRun();
         OtherAgents.noteEarlier(instrumentation);
         AgentMode mode = mode(options, texts);

@@ -21,7 +21,7 @@ public final class ModuleAccess {
             "jdk.internal.ref", Set.of(agent),
             "jdk.internal.reflect", Set.of(agent),
             "jdk.internal.access", Set.of(agent),
-            "jdk.internal.vm", Set.of(agent));
+            "jdk.internal.vm", Set.of(boot, agent));
     instrumentation.redefineModule(
         Object.class.getModule(), Set.of(), exports, Map.of(), Set.of(), Map.of());
   }

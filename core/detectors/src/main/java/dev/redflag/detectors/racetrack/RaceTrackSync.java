@@ -23,9 +23,11 @@ final class RaceTrackSync extends WeakReference<SyncObject> {
 
   private RaceTrackSync(SyncObject object) {
     super(object);
-    synchronized (RaceTrackSync.class) { // nothing else is called under it
-      number = ++last;
-    }
+    number = nextNumber();
+  }
+
+  private static synchronized int nextNumber() {
+    return ++last;
   }
 
   /** Of a sync object, made now where it has none. */

@@ -114,6 +114,13 @@ public final class History {
       chain = null;
     }
 
+    /** Resolves the frames if their classes could keep a dropped loader alive. */
+    void releaseLoaders() {
+      if (chain instanceof CallChain trace && TraceLoaders.holdsDroppable(trace)) {
+        stack();
+      }
+    }
+
     boolean isForgotten() {
       return chain == null;
     }

@@ -48,6 +48,11 @@ public final class OwnPackages {
     return RUNTIME.match(className);
   }
 
+  /** Returns true for a class of the runtime that is not part of exploration's scheduler. */
+  public static boolean isUnscheduledRuntime(String className) {
+    return isRuntime(className) && !className.startsWith("dev.redflag.explore.");
+  }
+
   /** Returns true if a class belongs to the agent or to a feature, but not to their runtime. */
   public static boolean isAgent(String className) {
     return AGENT.match(className) && !isRuntime(className);

@@ -9,9 +9,9 @@ import dev.redflag.runtime.shadow.Sweeper;
  * Call chains that are kept, of the whole JVM, a ring: with the next one the oldest is forgotten,
  * so that the memory for them is bounded, however many threads there are.
  *
- * <p>A chain that nobody has asked for keeps the classes of its frames alive. So the sweeper names
- * the frames of a few chains at each of its rounds, the oldest first: within some minutes no class
- * is kept.
+ * <p>A chain that nobody has asked for keeps the classes of its frames alive. So after each
+ * collection, the frames of the new chains are named if they have {@linkplain TraceLoaders a loader
+ * that may be dropped}.
  */
 final class Remembered extends Sweepable {
   /** Threads whose whole histories are kept. */
@@ -19,9 +19,6 @@ final class Remembered extends Sweepable {
 
   /** Starts of threads that are kept. */
   private static final int STARTS_KEPT = 1 << 14;
-
-  /** Of the chains that are kept one part in that many is named in one round of the sweeper. */
-  private static final int ROUNDS = 80;
 
   private static final long CURSOR = Memory.offset(Remembered.class, "cursor");
 
@@ -59,14 +56,18 @@ final class Remembered extends Sweepable {
 
   @Override
   public void sweepIfNeeded() {
-    for (int i = entries.length / ROUNDS; i >= 0 && named - cursor < 0; i--) {
-      if (cursor - named > entries.length) {
-        named = cursor - entries.length;
-      }
-      History.Entry entry = entries[named++ & entries.length - 1];
+    int end = cursor;
+    for (named = end - Math.min(end - named, entries.length); named != end; named++) {
+      History.Entry entry = entries[named & entries.length - 1];
       if (entry != null) {
-        entry.stack();
+        entry.releaseLoaders();
       }
     }
+  }
+
+  /** A test for leaks allows only a few collections, which may follow each other quickly. */
+  @Override
+  public void stay() {
+    sweepIfNeeded();
   }
 }

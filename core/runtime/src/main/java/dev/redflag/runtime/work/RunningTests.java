@@ -2,6 +2,7 @@ package dev.redflag.runtime.work;
 
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.TraceLoaders;
 import dev.redflag.runtime.thread.Work;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,9 @@ public final class RunningTests {
   public static TestCase start(ThreadState t, String name, boolean container) {
     t.epochUsed = true; // the next release must publish this epoch, see knownTo
     TestCase test = new TestCase(name, container, t.epoch);
+    if (!seen) {
+      TraceLoaders.addCallers();
+    }
     seen = true;
     t.history.workFor(new Work(test, Work.Source.TEST, null));
     if (!container) {

@@ -1,0 +1,67 @@
+package dev.redflag.runtime.thread;
+
+import dev.redflag.runtime.memory.Memory;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether a stack trace keeps a class loader alive that the program may drop. That is far
+ * cheaper than resolving its frames. HotSpot holds the frames' classes in nested arrays.
+ */
+@NullMarked
+public final class TraceLoaders {
+  private static final long BACKTRACE = Memory.offset(Throwable.class, "backtrace");
+
+  /** The loaders that live as long as the program runs. Replaced, but never changed. */
+  private static volatile List<WeakReference<ClassLoader>> lasting =
+      List.of(
+          new WeakReference<>(ClassLoader.getPlatformClassLoader()),
+          new WeakReference<>(ClassLoader.getSystemClassLoader()));
+
+  private TraceLoaders() {}
+
+  /** Notes that the loaders of the caller's frames last, as those of a test runner do. */
+  public static void addCallers() {
+    Object frames = Memory.U.getReference(new CallChain(), BACKTRACE);
+    for (ClassLoader loader = findDroppable(frames);
+        loader != null;
+        loader = findDroppable(frames)) {
+      List<WeakReference<ClassLoader>> more = new ArrayList<>(lasting);
+      more.add(new WeakReference<>(loader));
+      lasting = more;
+    }
+  }
+
+  /** Returns true if a stack trace has a frame of a loader that may be dropped. */
+  static boolean holdsDroppable(CallChain trace) {
+    return findDroppable(Memory.U.getReference(trace, BACKTRACE)) != null;
+  }
+
+  private static @Nullable ClassLoader findDroppable(@Nullable Object part) {
+    if (part instanceof Class<?> type) {
+      ClassLoader loader = type.getClassLoader();
+      return loader == null || lasts(loader) ? null : loader;
+    }
+    if (part instanceof Object[] parts) {
+      for (Object each : parts) {
+        ClassLoader found = findDroppable(each);
+        if (found != null) {
+          return found;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static boolean lasts(ClassLoader loader) {
+    for (WeakReference<ClassLoader> known : lasting) {
+      if (known.refersTo(loader)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
