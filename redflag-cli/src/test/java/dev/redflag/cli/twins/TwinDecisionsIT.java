@@ -64,6 +64,15 @@ class TwinDecisionsIT {
   }
 
   @Test
+  void aVolatileFieldNeverRacesWhateverElseAccessesIt() throws IOException {
+    Result result = run("--twins", "VolatileLinksTest");
+
+    assertThat(result.run().findings()).isEmpty();
+    assertThat(result.twins().twinned()).isPositive();
+    assertThat(result.status()).isZero();
+  }
+
+  @Test
   void theCallersOfAMethodDecideWhetherItOverlapsItself() throws IOException {
     Result result = run("--twins", "CallersTest");
 

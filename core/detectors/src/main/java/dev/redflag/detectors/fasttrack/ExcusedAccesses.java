@@ -38,24 +38,28 @@ final class ExcusedAccesses {
   }
 
   /** Records an access. Returns false if the thread has already made it in its present epoch. */
-  static boolean tryRecord(ThreadState t, AtomicAccesses all, int site, boolean write) {
+  static boolean tryRecord(
+      ThreadState t, AtomicAccesses all, int site, boolean write, boolean atomic) {
     long word = Epoch.at(t.epoch, site) | (write ? WRITE : 0);
-    for (long known : all.excused) { // No other thread removes a word of this epoch.
+    for (long known :
+        atomic
+            ? all.excusedAtomics
+            : all.excused) { // No other thread removes a word of this epoch.
       if (known == word) {
         return false;
       }
     }
     t.epochUsed = true;
-    put(t, all, word);
+    put(t, all, word, atomic);
     Memory.U.fullFence();
     return true;
   }
 
   @ReservedStackAccess
-  private static void put(ThreadState t, AtomicAccesses all, long word) {
+  private static void put(ThreadState t, AtomicAccesses all, long word, boolean atomic) {
     all.lock();
     try {
-      long[] words = all.excused;
+      long[] words = atomic ? all.excusedAtomics : all.excused;
       int free = words.length;
       for (int i = words.length - 1; i >= 0; i--) {
         boolean isOfSite = ((words[i] ^ word) & (~Epoch.MASK | WRITE)) == 0;
@@ -68,7 +72,11 @@ final class ExcusedAccesses {
         words = Arrays.copyOf(words, Math.max(2, 2 * free));
       }
       words[free] = word;
-      all.excused = words;
+      if (atomic) {
+        all.excusedAtomics = words;
+      } else {
+        all.excused = words;
+      }
     } finally {
       all.unlock();
     }
@@ -77,31 +85,35 @@ final class ExcusedAccesses {
   /**
    * Returns true if an access races, and leaves the most useful earlier access in {@code t.prior}.
    *
+   * @param atomic whether the access cannot race with atomic ones
    * @param hasRace whether {@code t.prior} already holds a race of this access
    */
   @ReservedStackAccess
   @DontInline
   static boolean races(
-      ThreadState t, AtomicAccesses all, int site, boolean write, boolean hasRace) {
+      ThreadState t, AtomicAccesses all, int site, boolean write, boolean atomic, boolean hasRace) {
     int best = hasRace ? rank(site, t.prior.word) : 0;
     all.lock();
     try {
-      for (long marked : all.excused) {
-        long word = marked & ~WRITE;
-        boolean wasWrite = word != marked;
-        if (word != Epoch.NONE
-            && (write || wasWrite)
-            && !t.knows(word)
-            && rank(site, word) > best
-            && !(FastTrackAtomics.isAtomic(site) && FastTrackAtomics.isAtomic(Epoch.site(word)))) {
-          best = rank(site, word);
-          t.prior.set(word, wasWrite);
-        }
-      }
+      best = findBetter(t, all.excused, site, write, best);
+      return (atomic ? best : findBetter(t, all.excusedAtomics, site, write, best)) > 0;
     } finally {
       all.unlock();
     }
-    return best > 0;
+  }
+
+  /** Leaves a racing access of a higher rank in {@code t.prior}, and returns the highest rank. */
+  private static int findBetter(ThreadState t, long[] words, int site, boolean write, int known) {
+    int best = known;
+    for (long marked : words) {
+      long word = marked & ~WRITE;
+      boolean wasWrite = word != marked;
+      if (word != Epoch.NONE && (write || wasWrite) && !t.knows(word) && rank(site, word) > best) {
+        best = rank(site, word);
+        t.prior.set(word, wasWrite);
+      }
+    }
+    return best;
   }
 
   /** Twins may still report an excused race, most likely if it involves no second excused site. */

@@ -136,7 +136,7 @@ final class FastTrackAtomics {
   /** Whether a plain access, which is entered, races with an atomic or an excused one. */
   static boolean raceWith(ThreadState t, long slot, Object side, int site, boolean write) {
     AtomicAccesses atomic = find(slot, side, site);
-    return atomic != null && withExcused(t, atomic, site, write, races(t, atomic, write));
+    return atomic != null && withExcused(t, atomic, site, write, false, races(t, atomic, write));
   }
 
   /**
@@ -157,12 +157,14 @@ final class FastTrackAtomics {
     if (all == null) {
       return hasRace;
     }
-    return withExcused(t, all, site, write, hasRace || (!atomic && races(t, all, write)));
+    return withExcused(t, all, site, write, atomic, hasRace || (!atomic && races(t, all, write)));
   }
 
   private static boolean withExcused(
-      ThreadState t, AtomicAccesses all, int site, boolean write, boolean hasRace) {
-    return all.excused.length == 0 ? hasRace : ExcusedAccesses.races(t, all, site, write, hasRace);
+      ThreadState t, AtomicAccesses all, int site, boolean write, boolean atomic, boolean hasRace) {
+    return all.excused.length + all.excusedAtomics.length == 0
+        ? hasRace
+        : ExcusedAccesses.races(t, all, site, write, atomic, hasRace);
   }
 
   static boolean isAtomic(int site) {

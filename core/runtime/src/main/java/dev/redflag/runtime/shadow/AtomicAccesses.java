@@ -17,8 +17,11 @@ public final class AtomicAccesses {
   /** Words of atomic writes. */
   public long[] writes = NONE;
 
-  /** Words of the accesses at excused sites, which the location's own words must not hold. */
+  /** Words of the plain accesses at excused sites, which the location's own words must not hold. */
   public long[] excused = NONE;
+
+  /** Words of the atomic accesses at excused sites. */
+  public long[] excusedAtomics = NONE;
 
   @SuppressWarnings("unused") // through LOCK
   private volatile int lock;
