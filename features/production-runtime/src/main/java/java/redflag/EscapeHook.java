@@ -66,7 +66,7 @@ public final class EscapeHook {
     }
   }
 
-  /** Before an access to an object or a static field (null), if hot sites are wanted. */
+  /** Before an access to an object or a static field (null), if contended sites are wanted. */
   @Hidden
   public static void touched(Object base, int site) {
     Escape.touched(base, site);

@@ -47,7 +47,7 @@ public record SeenSites(long runs, SortedSet<String> sites) {
     return pairs.resolveSibling(pairs.getFileName() + ".seen");
   }
 
-  /** Returns the file of the same format to which runs add their hot sites, if it exists. */
+  /** Returns the file of the same format to which runs add their contended sites, if it exists. */
   public static Path hotFileOf(Path pairs) {
     return pairs.resolveSibling(pairs.getFileName() + ".hot");
   }

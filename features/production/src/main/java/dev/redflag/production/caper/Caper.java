@@ -16,8 +16,8 @@ import dev.redflag.pairs.file.PairsFileException;
 import dev.redflag.pairs.file.PairsIndex;
 import dev.redflag.pairs.file.SeenJournal;
 import dev.redflag.pairs.file.SeenSites;
+import dev.redflag.production.runtime.escape.ContendedSites;
 import dev.redflag.production.runtime.escape.Escape;
-import dev.redflag.production.runtime.escape.SiteHeat;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.site.SiteName;
 import dev.redflag.text.Plural;
@@ -51,8 +51,8 @@ public final class Caper {
   /** What is seen, for a JVM that is killed; null where it cannot be kept. */
   private final SeenJournal journal;
 
-  /** Null unless there is a file for hot sites. */
-  private final SiteHeat heat;
+  /** Null unless there is a file for contended sites. */
+  private final ContendedSites heat;
 
   private CaperTransformer transformer;
 

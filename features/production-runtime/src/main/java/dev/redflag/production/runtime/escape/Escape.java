@@ -33,8 +33,8 @@ public final class Escape {
 
   private static byte[] sites = {};
 
-  /** Null unless hot sites are wanted. */
-  private static SiteHeat heat;
+  /** Null unless contended sites are wanted. */
+  private static ContendedSites heat;
 
   /**
    * By site, where the mark lies in all objects that come there, or 0: not known yet. All are of
@@ -92,8 +92,8 @@ public final class Escape {
   /**
    * Keeps watching each site until it is known whether it is hot. Call it after {@link #install}.
    */
-  public static SiteHeat measureHeat() {
-    heat = new SiteHeat(sites.length);
+  public static ContendedSites measureHeat() {
+    heat = new ContendedSites(sites.length);
     return heat;
   }
 

@@ -50,7 +50,7 @@ public final class EscapeWeaver {
    *
    * @param numbers their numbers
    * @param isOfOneClass whether no other class of its name has accesses of these numbers
-   * @param measuresHeat whether the accesses also report their objects, to find the hot sites
+   * @param measuresHeat whether the accesses also report their objects, to find the contended sites
    */
   public record Chosen(Map<SiteName, Integer> numbers, boolean isOfOneClass, boolean measuresHeat) {
     /** Chooses accesses whose heat is not measured. */

@@ -5,14 +5,14 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the hot sites, at which several threads take turns accessing the same object. Most objects
- * that other threads could reach are used by only one, and their sites are not hot.
+ * Finds the contended sites, at which several threads take turns accessing the same object. Most
+ * objects that other threads could reach are used by only one, and their sites are not contended.
  *
  * <p>A direct-mapped table remembers the last thread of each site and object. Updates are not
  * synchronized, because the result only orders candidate pairs.
  */
 @NullMarked
-public final class SiteHeat {
+public final class ContendedSites {
   /** A site is hot once its objects have changed threads this often. */
   public static final int HOT_SWITCHES = 8;
 
@@ -30,7 +30,7 @@ public final class SiteHeat {
   private final long[] lastThreads = new long[1 << TABLE_BITS];
 
   /** Creates the counters for sites that are numbered from 0. */
-  public SiteHeat(int sites) {
+  public ContendedSites(int sites) {
     executions = new int[sites];
     switches = new int[sites];
   }

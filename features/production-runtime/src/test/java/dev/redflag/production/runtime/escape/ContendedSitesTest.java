@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class SiteHeatTest {
-  private final SiteHeat heat = new SiteHeat(2);
+class ContendedSitesTest {
+  private final ContendedSites heat = new ContendedSites(2);
 
   @Test
   void aSiteIsHotIfThreadsTakeTurnsOnOneObject() {
-    for (int i = 0; i <= SiteHeat.HOT_SWITCHES; i++) {
+    for (int i = 0; i <= ContendedSites.HOT_SWITCHES; i++) {
       assertThat(heat.isHot(0)).isFalse();
       heat.record(0, 42, 1 + i % 2);
       heat.record(0, 1_000 + i, 1 + i % 2); // Other objects in between do not hide the turns.
@@ -42,7 +42,7 @@ class SiteHeatTest {
       heat.record(0, 42, 1);
       executions++;
     }
-    assertThat(executions).isEqualTo(SiteHeat.MAX_EXECUTIONS);
+    assertThat(executions).isEqualTo(ContendedSites.MAX_EXECUTIONS);
     assertThat(heat.isHot(0)).isFalse();
   }
 }
