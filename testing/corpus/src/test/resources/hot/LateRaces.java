@@ -2,6 +2,7 @@ package hot;
 
 import dev.redflag.invisible.Turns;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -14,7 +15,10 @@ import java.util.concurrent.CountDownLatch;
 
 /** Each case makes its own sites hot without a race, and then shares an object. */
 public class LateRaces {
-  static final int HOT = 450_000;
+  static final int HOT = 20_000;
+
+  /** More objects than the ring has room for. */
+  static final int LAP = 1_200_000;
 
   interface Step {
     void run() throws Exception;
@@ -157,7 +161,7 @@ public class LateRaces {
       values[1] = 1;
     }
 
-    /** The array outlives its cell before a third thread's lock hides the header. */
+    /** The array is left alone for long before a third thread's lock hides the header. */
     static void run() throws Exception {
       for (int i = 0; i < HOT; i++) {
         fill(new int[4]);
@@ -167,7 +171,7 @@ public class LateRaces {
           shared,
           () -> {
             fill(shared);
-            for (int i = 0; i < 4 * HOT; i++) {
+            for (int i = 0; i < LAP; i++) {
               fill(new int[4]);
             }
           },
@@ -180,7 +184,7 @@ public class LateRaces {
       values[1] = 1;
     }
 
-    /** The site keeps arrays in their cells even after their thread has given work to another. */
+    /** The thread uses its array again after it has started the other one. */
     static void run() throws Exception {
       for (int i = 0; i < HOT / 2; i++) {
         int[] values = new int[4];
@@ -245,7 +249,7 @@ public class LateRaces {
       notes.add("y");
     }
 
-    /** The list outlives its cell. */
+    /** The list is left alone for long. */
     static void run() throws Exception {
       for (int i = 0; i < HOT; i++) {
         note(new ArrayList<>());
@@ -254,7 +258,7 @@ public class LateRaces {
       inTurn(
           () -> {
             note(shared);
-            for (int i = 0; i < 4 * HOT; i++) {
+            for (int i = 0; i < LAP; i++) {
               other(new ArrayList<>());
             }
           },
@@ -486,9 +490,7 @@ public class LateRaces {
       for (int i = 0; i < HOT; i++) {
         int[] values = new int[2];
         fill(values);
-        if (i % 16 == 0) {
-          hashes.put(values, values.hashCode());
-        }
+        hashes.put(values, values.hashCode());
       }
       System.gc();
       Set<Integer> low = new HashSet<>();
@@ -526,6 +528,249 @@ public class LateRaces {
             System.gc();
           },
           () -> note(shared));
+    }
+  }
+
+  static class ArrayUnderOtherLock {
+    static void fill(int[] values) {
+      values[1] = 1;
+    }
+
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        fill(new int[4]);
+      }
+      int[] shared = new int[4];
+      whileLocked(shared, () -> fill(shared), () -> fill(shared));
+    }
+  }
+
+  static class Buckets {
+    final long[] counts = new long[16];
+
+    synchronized void add(int times) {
+      for (int i = 0; i < times; i++) {
+        counts[i * 7 & 15]++;
+        tick();
+      }
+    }
+
+    void total() {
+      for (long count : counts) {
+        Turns.keep((int) count);
+      }
+    }
+
+    /** The only reader lacks the lock. */
+    static void run() throws Exception {
+      Buckets buckets = new Buckets();
+      buckets.add(HOT);
+      inTurn(() -> buckets.add(100), buckets::total);
+    }
+  }
+
+  static class LastWriter {
+    static void reset(int[] scores) {
+      Arrays.fill(scores, -1);
+    }
+
+    static void rate(int[] scores) {
+      for (int i = 0; i < scores.length; i++) {
+        scores[i] = i;
+      }
+    }
+
+    /** A cold site writes the array first, and a hot one last. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        rate(new int[2]);
+      }
+      int[] scores = new int[100];
+      inTurn(
+          () -> {
+            reset(scores);
+            tick();
+            rate(scores);
+          },
+          () -> Turns.keep(scores[5]));
+    }
+  }
+
+  static class ShortTasks {
+    static void note(List<String> notes) {
+      notes.add("x");
+    }
+
+    /** Each of many tasks creates one list, and ends with a hand-over. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        note(new ArrayList<>());
+      }
+      List<String> shared = new ArrayList<>();
+      Thread other = at(1, () -> shared.size());
+      note(shared);
+      for (int i = 0; i < LAP / 8; i++) {
+        note(new ArrayList<>());
+        new CountDownLatch(1).countDown();
+      }
+      Turns.next();
+      other.join();
+    }
+  }
+
+  static class ShortThreads {
+    static void fill(int[] values) {
+      values[0] = 1;
+    }
+
+    static void work() {
+      for (int i = 0; i < 70; i++) {
+        fill(new int[1]);
+      }
+    }
+
+    /** More threads use cells than the ring has blocks. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        fill(new int[1]);
+      }
+      int[] shared = new int[1];
+      Thread other = at(1, () -> Turns.keep(shared[0]));
+      fill(shared);
+      for (int i = 0; i < 1_200; i++) {
+        start(ShortThreads::work).join();
+      }
+      Turns.next();
+      other.join();
+    }
+  }
+
+  static class KeptInUse {
+    static void fill(int[] values, int at) {
+      values[at] = 1;
+    }
+
+    static void churn(int[] values) {
+      values[0] = 1;
+    }
+
+    /** The thread keeps using its array, but not the element that races. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        fill(new int[2], 0);
+      }
+      int[] shared = new int[2];
+      Thread other = at(1, () -> Turns.keep(shared[1]));
+      fill(shared, 1);
+      for (int i = 0; i < HOT; i++) {
+        churn(new int[200]);
+        fill(shared, 0);
+      }
+      Turns.next();
+      other.join();
+    }
+  }
+
+  static class LongLived {
+    static final List<int[]> KEPT = new ArrayList<>();
+
+    static int[] fill(int[] values) {
+      values[0] = 1;
+      return values;
+    }
+
+    static void churn(int[] values) {
+      values[0] = 1;
+    }
+
+    /** The array that races is left alone for long, like the earlier ones of its site. */
+    static void run() throws Exception {
+      for (int round = 0; round < 4; round++) {
+        for (int i = 0; i < 3_000; i++) {
+          KEPT.add(fill(new int[200]));
+        }
+        System.gc();
+      }
+      int[] shared = new int[200];
+      Thread other = at(1, () -> Turns.keep(shared[0]));
+      fill(shared);
+      for (int i = 0; i < HOT; i++) {
+        churn(new int[200]);
+      }
+      Turns.next();
+      other.join();
+    }
+  }
+
+  static class AppendOnlyLog {
+    final long[] entries = new long[2 * HOT];
+    volatile int size;
+
+    void add(int count) {
+      for (int i = 0; i < count; i++) {
+        entries[size] = i;
+        size++;
+      }
+    }
+
+    /** No race: the reader stays below the size that it has seen. */
+    static void run() throws Exception {
+      AppendOnlyLog log = new AppendOnlyLog();
+      log.add(HOT);
+      int seen = log.size;
+      Thread writer = at(0, () -> log.add(HOT));
+      Turns.await(1);
+      for (int i = 0; i < seen; i++) {
+        Turns.keep((int) log.entries[i]);
+      }
+      writer.join();
+    }
+  }
+
+  static class OnlyRead {
+    static void read(char[] word) {
+      Turns.keep(word[0]);
+    }
+
+    static void work(char[] word) {
+      for (int i = 0; i < HOT; i++) {
+        char[] query = new char[200];
+        query[0] = 'w';
+        read(i == HOT / 4 ? word : query);
+      }
+    }
+
+    /** No race: the cells of the shared array are reused by arrays that are written. */
+    static void run() throws Exception {
+      char[] word = new char[200];
+      inTurn(() -> work(word), () -> work(word));
+    }
+  }
+
+  static class Shards {
+    static byte[] message(int length) {
+      byte[] bytes = new byte[length];
+      bytes[0] = 1;
+      return bytes;
+    }
+
+    /** Arrays of one length fill each of 16 shards, whichever bits of their hashes select it. */
+    static void run() {
+      for (int length : new int[] {1, 3, 15, 16, 63, 255}) {
+        int[][] shards = new int[4][16];
+        for (int i = 0; i < 16_000; i++) {
+          int hash = message(length).hashCode();
+          shards[0][hash & 15]++;
+          shards[1][(hash ^ (hash >>> 16)) & 15]++;
+          shards[2][hash >>> 27]++;
+          shards[3][(hash * 0x9E3779B9) >>> 28]++;
+        }
+        for (int[] counts : shards) {
+          if (Arrays.stream(counts).anyMatch(count -> count < 750 || count > 1_250)) {
+            throw new AssertionError(length + ": " + Arrays.toString(counts));
+          }
+        }
+      }
     }
   }
 }

@@ -277,7 +277,7 @@ class AccessHooksTest {
                     for (int i = 0; i < 10_000; i++) {
                       Hook.writeArray(array, i % 10, site);
                     }
-                    covered[0] = CheckedRanges.contains(Hook.thread(), array, 0, 10, true, 0);
+                    covered[0] = CheckedRanges.contains(Hook.thread(), array, 0, 10, true);
                   });
               Hook.readArray(array, 9, Live.site());
             });

@@ -33,8 +33,14 @@ final class HotProgram {
         final Map<Integer, String> map = new HashMap<>(Map.of(0, "a", 1, "b", 2, "c"));
         final Deque<String> deque = new ArrayDeque<>();
         int first, second;
+        byte[] bytes = new byte[16];
         void tick() { synchronized (new Object()) { Turns.keep(0); } }
         void handOver() { new java.util.concurrent.CountDownLatch(1).countDown(); }
+        // A new array is young, and its elements differ in their histories.
+        void renew(int i) { bytes = new byte[16]; bytes[i] = 1; }
+        void readByte(int i) { Turns.keep(bytes[i]); }
+        void writeByte(int i) { bytes[i] = 1; }
+        void copyBytes(int i) { System.arraycopy(bytes, i / 2, bytes, i, 16 - i); }
         void churn() { for (int i = 0; i < 300; i++) { char[] c = new char[1]; fill(c); } }
         void fill(char[] c) { Turns.keep(c.length); c[0] = 1; }
         void readInt(int i) { Turns.keep(ints[i]); }
@@ -89,6 +95,7 @@ final class HotProgram {
           new Variable(
               List.of("readInt", "guessInt"), List.of("writeInt", "writeInt", "releaseInt")),
           new Variable(List.of("readLong", "sumLongs"), List.of("writeLong", "fillLongs")),
+          new Variable(List.of("readByte"), List.of("writeByte", "copyBytes", "renew")),
           new Variable(List.of("readShort"), List.of("strideShorts")),
           new Variable(List.of("getItem", "walkItems"), List.of("setItem", "addItem")),
           new Variable(List.of("getValue"), List.of("putValue")),

@@ -25,37 +25,31 @@ class HotRulesIT {
 
   @TempDir Path directory;
 
-  /** The racing variables, each with the name of its program. */
-  private record Verdicts(Set<String> proved, Set<String> reported, String console) {}
+  /**
+   * Each finding with its id, its confidence and its two sites. The sampled stack traces decide
+   * which occurrence it shows.
+   */
+  private record Verdicts(Set<String> findings, String console) {}
 
   @Test
-  void everyRaceIsReportedAndNoOtherIsProved() throws IOException {
-    Path classes = HotProgram.compile(directory, FIRST, COUNT);
+  void theFindingsAreThoseOfTheExactRules() throws IOException {
+    Path library = RandomProgram.pack(HotProgram.compile(directory, FIRST, COUNT));
+    Verdicts exact = run(library, "prune=no-hot-sites");
+    Verdicts counted = run(library, "stats=true");
 
-    Verdicts exact = run(classes, "prune=no-hot-sites");
-    Verdicts hot = run(classes);
-    Verdicts counted = run(classes, "stats=true");
-
-    assertThat(exact.proved()).hasSizeBetween(COUNT / 4, 3 * COUNT / 2);
-    for (Verdicts verdicts : List.of(hot, counted)) {
-      assertThat(verdicts.reported()).containsAll(exact.proved());
-      assertThat(exact.reported()).containsAll(verdicts.proved());
-      assertThat(verdicts.proved())
-          .as("races on fields stay proved")
-          .containsAll(exact.proved().stream().filter(name -> name.contains(" random.")).toList());
-    }
+    assertThat(exact.findings()).hasSizeBetween(COUNT / 4, 4 * COUNT);
+    assertThat(run(library).findings()).containsExactlyInAnyOrderElementsOf(exact.findings());
+    assertThat(counted.findings()).containsExactlyInAnyOrderElementsOf(exact.findings());
     for (String counter :
         List.of(
             "plain stores by an owner",
             "young objects moved to a table",
-            "objects that outlived their cell",
             "reads of frozen variables",
-            "frozen variables written",
-            "accesses recorded for a range of elements",
-            "races suspected from a coarse history")) {
+            "frozen variables written")) {
       assertThat(counted.console()).containsPattern(counter + ": [1-9]");
     }
-    assertThat(counted.console()).contains("faults of Redflag itself: 0");
+    assertThat(counted.console())
+        .contains("faults of Redflag itself: 0", "objects that outlived their history: 0");
   }
 
   private Verdicts run(Path classes, String... options) {
@@ -70,15 +64,18 @@ class HotRulesIT {
             .classPath(classes)
             .run("random.Main");
     assertThat(outcome.stdout()).isEqualTo("done" + System.lineSeparator());
-    Verdicts verdicts = new Verdicts(new TreeSet<>(), new TreeSet<>(), outcome.stderr());
+    Verdicts verdicts = new Verdicts(new TreeSet<>(), outcome.stderr());
     for (Findings.Finding finding : Findings.read(json).findings()) {
-      String frame = finding.accesses().get(0).stack().get(0);
-      String program = frame.substring("random.".length(), frame.indexOf('.', "random.".length()));
-      String variable = program + " " + finding.variable();
-      verdicts.reported().add(variable);
-      if (finding.confidence().equals("proved")) {
-        verdicts.proved().add(variable);
-      }
+      List<String> sites =
+          finding.accesses().stream()
+              .map(each -> each.kind() + " " + each.stack().get(0))
+              .sorted()
+              .toList();
+      verdicts
+          .findings()
+          .add(
+              String.join(
+                  " ", finding.id(), finding.variable(), finding.confidence(), sites.toString()));
     }
     return verdicts;
   }

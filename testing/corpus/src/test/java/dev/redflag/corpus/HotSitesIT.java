@@ -1,7 +1,6 @@
 package dev.redflag.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.redflag.testkit.jvm.Findings;
@@ -9,7 +8,6 @@ import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
-import dev.redflag.testkit.jvm.TestClassPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,13 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Races that begin after their sites have become hot, at the thresholds that users have. */
 class HotSitesIT {
-  private static final List<String> EXACT =
+  private static final String EAGER = "-Dredflag.test.eagerHotSites=true";
+
+  private static final List<String> RACY =
       List.of(
           "Field",
           "NewList",
@@ -41,17 +39,32 @@ class HotSitesIT {
           "ReadMostly",
           "Recurring",
           "Collected",
-          "ListUnderOtherLock");
-  private static final List<String> COARSE =
-      List.of(
-          "OldList",
+          "ListUnderOtherLock",
+          "ArrayUnderOtherLock",
           "MapValue",
           "OldArray",
-          "OldArrayUnderOtherLock",
           "RevisitedArray",
-          "ReadOfOwnWrites");
+          "ReadOfOwnWrites",
+          "Buckets",
+          "LastWriter",
+          "ShortTasks",
+          "ShortThreads",
+          "KeptInUse");
+
+  /** Each object is left alone for long, but is among the first ones of its thread. */
+  private static final List<String> OLD = List.of("OldList", "OldArrayUnderOtherLock");
+
   private static final List<String> RACE_FREE =
-      List.of("OtherObject", "Halves", "Divided", "Interleaved", "HandOver", "Hashes");
+      List.of(
+          "OtherObject",
+          "Halves",
+          "Divided",
+          "Interleaved",
+          "HandOver",
+          "Hashes",
+          "Shards",
+          "AppendOnlyLog",
+          "OnlyRead");
 
   @TempDir static Path directory;
 
@@ -64,71 +77,79 @@ class HotSitesIT {
     Path turns = Files.writeString(directory.resolve("Turns.java"), RandomProgram.TURNS);
     Path classes = directory.resolve("classes");
     Javac.compile(Jdk.running(), List.of(source, turns), classes, "-nowarn");
-    String jar = directory.resolve("library.jar").toString();
-    ToolProvider.findFirst("jar")
-        .orElseThrow()
-        .run(System.out, System.err, "cf", jar, "-C", classes.toString(), ".");
+    RandomProgram.pack(classes);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"classes", "library.jar"})
-  void noRaceIsLostAndNoneIsInvented(String classPath) throws IOException {
-    List<String> cases = Stream.of(EXACT, COARSE, RACE_FREE).flatMap(List::stream).toList();
+  void eachRaceIsProvedAndNoOtherIsReported(String classPath) throws IOException {
+    Map<String, Findings.Finding> found =
+        run(ForkedJvm.of(Jdk.running()), classPath, concat(racy(), RACE_FREE)).findings();
 
-    Map<String, Findings.Finding> found = run(ForkedJvm.of(Jdk.running()), classPath, cases, "on");
-
-    assertThat(found.keySet()).containsExactlyInAnyOrderElementsOf(racy());
-    EXACT.forEach(name -> assertThat(found.get(name).confidence()).as(name).isEqualTo("proved"));
-    COARSE.forEach(
-        name -> assertThat(found.get(name).confidence()).as(name).isEqualTo("suspected"));
+    assertProved(found, racy());
     for (String name : List.of("Field", "NewList", "NewArray")) {
       assertThat(found.get(name).accesses())
           .as("both stack traces of a thread that started late, in %s", name)
           .allSatisfy(access -> assertThat(access.stack()).anyMatch(f -> f.contains("lambda$run")));
     }
     assertThat(found.get("OldList").accesses().get(1).stack().get(0)).contains("OldList.note");
+    assertThat(found.get("LastWriter").accesses().get(1).stack().get(0)).contains(".rate");
+  }
+
+  /** At these thresholds, even a thread's first object has cells. */
+  @Test
+  void youngObjectsKeepTheirHistories() throws IOException {
+    ForkedJvm jvm = ForkedJvm.of(Jdk.running()).option(EAGER);
+    assertProved(run(jvm, "library.jar", concat(RACY, RACE_FREE)).findings(), RACY);
   }
 
   @Test
   @Tag("full")
   void withoutTheRulesEachRaceIsProvedUnderTheSameId() throws IOException {
-    ForkedJvm jvm = ForkedJvm.of(Jdk.running());
-    Map<String, Findings.Finding> exact = run(jvm, "library.jar", racy(), "no-hot-sites");
+    Map<String, Findings.Finding> exact =
+        run(ForkedJvm.of(Jdk.running()), "library.jar", racy(), "prune=no-hot-sites").findings();
     Map<String, Findings.Finding> hot =
-        run(ForkedJvm.of(Jdk.running()), "library.jar", racy(), "on");
+        run(ForkedJvm.of(Jdk.running()), "library.jar", racy()).findings();
 
+    assertProved(exact, racy());
     for (String name : racy()) {
-      assertThat(exact.get(name).confidence()).as(name).isEqualTo("proved");
       assertThat(hot.get(name).id()).as(name).isEqualTo(exact.get(name).id());
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"90000, 1, proved", "110000, 1, suspected", "110000, 2, proved"})
-  void aSiteOfTheProjectIsHotOnlyInTheTestThatHeatedIt(
-      String executions, String tests, String confidence) throws IOException {
-    Path json = Files.createTempDirectory(directory, "run").resolve("findings.json");
+  @Test
+  void noSiteOfTheProjectBecomesHot() throws IOException {
+    Result result =
+        run(
+            ForkedJvm.of(Jdk.running()).option(EAGER),
+            "classes",
+            List.of("Field", "NewArray"),
+            "stats=true");
 
-    ForkedJvm.of(Jdk.running())
-        .agent(ForkedJvm.agentJar(), "json=" + json)
-        .classPath(TestClassPath.withJunit())
-        .run("programs.HotTests", executions, tests);
-
-    assertThat(Findings.read(json).findings())
-        .extracting(Findings.Finding::variable, Findings.Finding::confidence)
-        .containsExactly(tuple("int[]", confidence));
+    assertProved(result.findings(), List.of("Field", "NewArray"));
+    assertThat(result.console()).contains("sites that became hot: 0");
   }
 
   @Test
-  void aCoarseAccessIsShownWithoutAnElementOrAValue() {
-    assertThat(
-            ForkedJvm.of(Jdk.running())
-                .agent(ForkedJvm.agentJar(), "")
-                .classPath(TestClassPath.withJunit())
-                .run("programs.HotTests", "110000", "1")
-                .stderr())
-        .containsPattern(
-            "Previous \\w+ of some element of the same int\\[] by thread \"[^\"]+\", (holding|locks)");
+  void theEndOfAHistoryIsCounted() throws IOException {
+    Result result =
+        run(
+            ForkedJvm.of(Jdk.running()).option(EAGER),
+            "library.jar",
+            List.of("OldList"),
+            "stats=true");
+
+    assertThat(result.findings()).isEmpty();
+    assertThat(result.console()).contains("objects that outlived their history: 1");
+  }
+
+  @Test
+  void aSiteWhoseObjectsLiveLongStopsUsingCells() throws IOException {
+    Result result =
+        run(ForkedJvm.of(Jdk.running()), "library.jar", List.of("LongLived"), "stats=true");
+
+    assertProved(result.findings(), List.of("LongLived"));
+    assertThat(result.console()).contains("sites whose objects live too long for cells: 1");
   }
 
   static Stream<Arguments> jvms() {
@@ -145,45 +166,54 @@ class HotSitesIT {
     return jvms.stream();
   }
 
-  /** The suspicion of {@code OldList} shows that the JVM has young cells. */
   @ParameterizedTest
   @MethodSource("jvms")
   @Tag("full")
   void cellsWorkWithEveryCollectorAndHeader(Jdk jdk, List<String> flags) throws IOException {
     String[] options = flags.toArray(String[]::new);
     assumeTrue(ForkedJvm.of(jdk).option(options).run("-version").status() == 0);
-    List<String> cases = List.of("Hashes", "Collected", "LockedList", "OldList");
+    List<String> racy =
+        List.of("Collected", "LockedList", "ListUnderOtherLock", "ArrayUnderOtherLock");
+    ForkedJvm jvm = ForkedJvm.of(jdk).option(options).option(EAGER);
 
-    Map<String, Findings.Finding> found =
-        run(ForkedJvm.of(jdk).option(options), "library.jar", cases, "on");
+    Result result = run(jvm, "library.jar", concat(racy, List.of("Hashes")), "stats=true");
 
-    assertThat(found).containsOnlyKeys("Collected", "LockedList", "OldList");
-    assertThat(found.get("Collected").confidence()).isEqualTo("proved");
-    assertThat(found.get("LockedList").confidence()).isEqualTo("proved");
-    assertThat(found.get("OldList").confidence()).isEqualTo("suspected");
+    assertProved(result.findings(), racy);
+    assertThat(result.console()).containsPattern("young objects moved to a table: [1-9]");
   }
 
   @Test
   @Tag("full")
   void aJvmWithOtherHashesDoesWithoutCells() throws IOException {
     ForkedJvm jvm =
-        ForkedJvm.of(Jdk.running()).option("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=3");
+        ForkedJvm.of(Jdk.running())
+            .option(EAGER, "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=3");
 
-    Map<String, Findings.Finding> found = run(jvm, "library.jar", List.of("OldList"), "on");
+    assertProved(run(jvm, "library.jar", List.of("OldList")).findings(), List.of("OldList"));
+  }
 
-    assertThat(found.get("OldList").confidence()).isEqualTo("proved");
+  private static void assertProved(Map<String, Findings.Finding> found, List<String> cases) {
+    assertThat(found.keySet()).containsExactlyInAnyOrderElementsOf(cases);
+    found.forEach((name, race) -> assertThat(race.confidence()).as(name).isEqualTo("proved"));
   }
 
   private static List<String> racy() {
-    return Stream.concat(EXACT.stream(), COARSE.stream()).toList();
+    return concat(RACY, OLD);
   }
 
-  /** Returns the one finding of each case that has one. */
-  private static Map<String, Findings.Finding> run(
-      ForkedJvm jvm, String classPath, List<String> cases, String prune) throws IOException {
+  private static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+
+  /** The one finding of each case that has one, and the console. */
+  private record Result(Map<String, Findings.Finding> findings, String console) {}
+
+  private static Result run(ForkedJvm jvm, String classPath, List<String> cases, String... options)
+      throws IOException {
     Path json = Files.createTempDirectory(directory, "run").resolve("findings.json");
+    List<String> all = concat(List.of(options), List.of("json=" + json));
     Outcome outcome =
-        jvm.agent(ForkedJvm.agentJar(), "json=" + json, "prune=" + prune)
+        jvm.agent(ForkedJvm.agentJar(), all.toArray(String[]::new))
             .classPath(directory.resolve(classPath))
             .run("hot.LateRaces", cases.toArray(String[]::new));
     assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("done" + System.lineSeparator());
@@ -193,6 +223,6 @@ class HotSitesIT {
       String name = frame.replaceAll("hot\\.LateRaces\\$(\\w+)\\..*", "$1");
       assertThat(found.put(name, finding)).as("a second finding in %s", name).isNull();
     }
-    return found;
+    return new Result(found, outcome.stderr());
   }
 }

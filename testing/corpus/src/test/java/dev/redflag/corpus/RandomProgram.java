@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.spi.ToolProvider;
 
 /**
  * A program of a few threads, arrays and locks, made of random numbers, as Java source. Its steps
@@ -85,6 +86,15 @@ final class RandomProgram {
     Path classes = directory.resolve("classes");
     Javac.compile(Jdk.running(), files, classes, "-nowarn");
     return classes;
+  }
+
+  /** Packs compiled classes into a jar beside them, which makes them a dependency. */
+  static Path pack(Path classes) {
+    Path jar = classes.resolveSibling("library.jar");
+    ToolProvider.findFirst("jar")
+        .orElseThrow()
+        .run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), ".");
+    return jar;
   }
 
   private String make(String name) {

@@ -37,26 +37,17 @@ class LargeArrayIT {
   }
 
   private Outcome run(String program, String... options) throws Exception {
-    return runPruned("no-single-thread", program, options);
-  }
-
-  private Outcome runPruned(String prune, String program, String... options) throws Exception {
     return ForkedJvm.of(jdk)
         .option(options)
         .classPath(Path.of("target/test-classes").toAbsolutePath())
-        .agent(ForkedJvm.agentJar(), "json=" + json(), "prune=" + prune)
+        .agent(ForkedJvm.agentJar(), "json=" + json(), "prune=no-single-thread")
         .run("programs." + program);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Serial", "G1"})
   void runsWithoutTheShadows(String collector) throws Exception {
-    Outcome outcome =
-        runPruned(
-            "no-single-thread:no-hot-sites",
-            "LargeArray",
-            "-XX:+Use" + collector + "GC",
-            "-Xmx160m");
+    Outcome outcome = run("LargeArray", "-XX:+Use" + collector + "GC", "-Xmx160m");
     assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("162000000\n");
     assertThat(outcome.status()).isZero();
     assertThat(outcome.stderr())
@@ -73,16 +64,6 @@ class LargeArrayIT {
             untouched ->
                 untouched.name().equals("elements of arrays and state of JDK objects")
                     && untouched.reason().endsWith("give the JVM a larger -Xmx"));
-  }
-
-  @Test
-  void oneHistoryForAllElementsFits() throws Exception {
-    Outcome outcome = run("LargeArray", "-Xmx160m");
-    assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("162000000\n");
-    assertThat(outcome.stderr()).doesNotContain("the heap had no room");
-    assertThat(Findings.read(json()).findings())
-        .extracting(Findings.Finding::variable)
-        .containsExactly("programs.LargeArray.raced");
   }
 
   /** The JVM would end at the first failed allocation, also at one of ours. */

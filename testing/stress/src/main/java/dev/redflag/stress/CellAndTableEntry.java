@@ -10,12 +10,12 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** One thread gives a new array a young cell while another one gives it a table entry. */
+/** One thread gives a new array young cells while another one gives it a table entry. */
 @NullMarked
 @JCStressTest
 @State
 @Outcome(id = "false, false", expect = Expect.FORBIDDEN, desc = "The race is lost.")
-@Outcome(expect = Expect.ACCEPTABLE, desc = "The race is found or suspected.")
+@Outcome(expect = Expect.ACCEPTABLE, desc = "The race is found.")
 public class CellAndTableEntry {
   private final ThreadState one = HotAccesses.thread(1);
   private final ThreadState other = HotAccesses.thread(2);
@@ -23,12 +23,12 @@ public class CellAndTableEntry {
 
   @Actor
   public void first(ZZ_Result result) {
-    result.r1 = HotAccesses.hot(one, array, true);
+    result.r1 = HotAccesses.hot(one, array, 0, true);
     HotSites.onThreadEnd(one);
   }
 
   @Actor
   public void second(ZZ_Result result) {
-    result.r2 = HotAccesses.exact(other, array, false);
+    result.r2 = HotAccesses.exact(other, array, 0, false);
   }
 }

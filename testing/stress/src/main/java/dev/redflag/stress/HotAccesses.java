@@ -5,12 +5,12 @@ import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.config.HotLimits;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
-import dev.redflag.runtime.hot.WholeArrays;
+import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import org.jspecify.annotations.NullMarked;
 
-/** Accesses an array's first element as the hooks do, in a JVM with the rules for hot sites. */
+/** Accesses array elements as the hooks do, in a JVM with the rules for hot sites. */
 @NullMarked
 final class HotAccesses {
   private static final int SITE = 1;
@@ -23,7 +23,7 @@ final class HotAccesses {
             null,
             null,
             0,
-            HotLimits.standard(false)));
+            HotLimits.eager(false)));
   }
 
   private static final FastTrackDetector DETECTOR = new FastTrackDetector();
@@ -35,19 +35,26 @@ final class HotAccesses {
     return new ThreadState(null, number, "thread", number, 1, VectorClock.EMPTY);
   }
 
-  /** Returns true if an access at a hot site finds or suspects a race. */
-  static boolean hot(ThreadState t, int[] array, boolean write) {
-    return !WholeArrays.tryRecordCached(t, array, 0, SITE, write) && exact(t, array, write);
+  /** Returns true if an access at a hot site finds a race. */
+  static boolean hot(ThreadState t, int[] array, int index, boolean write) {
+    return !YoungCells.tryRecordElement(t, array, index, SITE, write)
+        && exact(t, array, index, write);
   }
 
-  /** Returns true if an access at a cold site finds or suspects a race. */
-  static boolean exact(ThreadState t, int[] array, boolean write) {
-    TableShadow shadow = WholeArrays.recordOrFind(t, array, null, 0, 1, SITE, write);
-    if (shadow == null) {
-      throw new IllegalStateException("the site is hot");
+  /** Writes a range of elements at a hot site. */
+  static void writeRange(ThreadState t, int[] array, int from, int to) {
+    if (!YoungCells.tryRecordElements(t, array, from, to, 1, SITE, true)) {
+      for (int i = from; i < to; i++) {
+        exact(t, array, i, true);
+      }
     }
+  }
+
+  /** Returns true if an access at a cold site finds a race. */
+  static boolean exact(ThreadState t, int[] array, int index, boolean write) {
+    TableShadow shadow = t.arrays.shadowOf(array);
     return write
-        ? DETECTOR.write(t, shadow.base(0), TableShadow.slot(0), shadow, SITE)
-        : DETECTOR.read(t, shadow.base(0), TableShadow.slot(0), shadow, SITE);
+        ? DETECTOR.write(t, shadow.base(index), TableShadow.slot(index), shadow, SITE)
+        : DETECTOR.read(t, shadow.base(index), TableShadow.slot(index), shadow, SITE);
   }
 }

@@ -6,7 +6,6 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
-import dev.redflag.runtime.hot.CoarseChecks;
 import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.memory.Memory;
@@ -98,7 +97,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    if (HotSites.use(t, site) && tryStore(t, target, slot, site, write, false)) {
+    if (HotSites.use(site) && tryStore(t, target, slot, site, write, false)) {
       return true;
     }
     return counts(t) == null
@@ -124,15 +123,21 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnElement(
       ThreadState t, TableShadow shadow, int index, int site, boolean write) {
-    if (!CoarseChecks.allow(t, shadow, index, index + 1, write)) {
-      return false;
-    }
-    if (HotSites.isHot(site) && OwnerAccesses.tryStoreElement(t, shadow, index, site, write)) {
+
+    if (HotSites.isHot(site)
+        && OwnerAccesses.tryStoreElement(t, shadow, index, site, write, false)) {
       return true;
     }
     return counts(t) == null
         && !ExcusedSites.contains(site)
         && OwnerAccesses.tryRecordElement(t, shadow, index, site, write);
+  }
+
+  @Override
+  @ForceInline
+  public boolean tryStoreElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    return OwnerAccesses.tryStoreElement(t, shadow, index, site, write, true);
   }
 
   @Override
@@ -252,8 +257,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   /** Checks a plain access that the words hold against the histories beside them. */
   private static boolean finish(
       ThreadState t, boolean hasRace, long slot, Object side, int site, boolean write) {
-    boolean race = hasRace || FastTrackAtomics.raceWith(t, slot, side, site, write);
-    return CoarseChecks.finish(t, race, side, Slot.ordinal(slot), site, write, true);
+    return coolIfRacing(t, site, hasRace || FastTrackAtomics.raceWith(t, slot, side, site, write));
   }
 
   /** Checks an access that the words do not hold against the histories beside them. */
@@ -261,7 +265,15 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
       ThreadState t, Object base, long slot, Object side, int site, boolean write, boolean atomic) {
     boolean inWords = RangedAccesses.check(t, base, slot, side, site, write);
     boolean race = FastTrackAtomics.finishCheck(t, slot, side, site, write, atomic, inWords);
-    return CoarseChecks.finish(t, race, side, Slot.ordinal(slot), site, write, false);
+    return coolIfRacing(t, site, race);
+  }
+
+  /** Returns whether an access races, and then ends the rules for hot sites at both its sites. */
+  private static boolean coolIfRacing(ThreadState t, int site, boolean race) {
+    if (race) {
+      HotSites.cool(site, t.prior.word);
+    }
+    return race;
   }
 
   @Override
@@ -308,7 +320,8 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   private static boolean accessExcused(
       ThreadState t, Object base, long slot, Object side, int site, boolean write, boolean atomic) {
-    if (!ExcusedAccesses.tryRecord(t, FastTrackAtomics.get(slot, side, site), site, write)) {
+    if (!ExcusedAccesses.tryRecord(
+        t, FastTrackAtomics.get(slot, side, site), site, write, atomic)) {
       return false;
     }
     return checkBesideWords(t, base, slot, side, site, write, atomic);

@@ -68,6 +68,11 @@ final class FastTrackRuns {
     if (!runs.has(at, element)) {
       return;
     }
+    if (runs.readers(at) == null
+        && shadow.tryCreateChunk(runs.from(at), runs.to(at), runs.written(at), runs.read(at))) {
+      runs.remove(at); // Nobody else could see the new words, so they needed no compare-and-set.
+      return;
+    }
     if (runs.takeOut() > MANY) {
       while (runs.count() > 0) {
         putBack(runs.count() - 1);

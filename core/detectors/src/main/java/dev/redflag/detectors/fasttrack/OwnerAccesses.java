@@ -26,14 +26,14 @@ final class OwnerAccesses {
   /** Records an access to an element at a hot site without a fence, if that is possible. */
   @ForceInline
   static boolean tryStoreElement(
-      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+      ThreadState t, TableShadow shadow, int index, int site, boolean write, boolean hasPass) {
     long[] words = shadow.words(index);
     int i = TableShadow.wordIndex(index);
     return words != null
         && index >= 0
         && index < shadow.length()
-        && hasOnlyWords(shadow, RangedAccesses.state(shadow, index))
-        && OwnerStores.tryRecord(t, words, offset(i), offset(i + 1), site, write, false);
+        && shadow.seemsToHaveOnlyWords(index)
+        && OwnerStores.tryRecord(t, words, offset(i), offset(i + 1), site, write, hasPass);
   }
 
   @ForceInline

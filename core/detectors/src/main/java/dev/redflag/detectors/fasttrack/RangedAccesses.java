@@ -1,7 +1,7 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.hot.CoarseChecks;
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.Slot;
@@ -132,16 +132,24 @@ final class RangedAccesses {
     int i = from;
     while (i < to) {
       int end = Math.min(to, (i | (TableShadow.CHUNK - 1)) + 1);
-      boolean startsNoRange = end - i < MIN_RANGE || isReadShared(shadow, i);
+      boolean isHot = HotSites.isHot(site);
+      // Single accesses would soon dissolve a range in a chunk that they have given words.
+      boolean startsNoRange =
+          end - i < MIN_RANGE || isReadShared(shadow, i) || (isHot && shadow.words(i) != null);
       if (t.heldReads != null || (startsNoRange && !ElementRuns.isOpen(state(shadow, i)))) {
-        return i;
+        int done = isHot ? StridedAccesses.record(t, shadow, i, end, 1, site, write) : i;
+        if (done < end) {
+          return done;
+        }
+        i = end;
+        continue;
       }
       ElementRuns ranges = shadow.makeRuns(i);
       FastTrackRuns range = new FastTrackRuns(shadow, ranges);
       int done;
       ranges.lock();
       ranges.open();
-      if (shadow.atomics() != null || !CoarseChecks.allow(t, shadow, i, end, write)) {
+      if (shadow.atomics() != null) {
         ranges.unlock();
         return i; // each element must be checked against the history beside its words
       }

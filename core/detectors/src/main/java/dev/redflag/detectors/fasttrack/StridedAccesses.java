@@ -1,7 +1,8 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.hot.CoarseChecks;
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * changed, and repeats its access afterwards. So it does not matter if a plain store overwrites
  * that thread's read word. The write word is still replaced by compare-and-set, because that thread
  * may hold the location's lock in it, and would then overwrite the new word.
+ *
+ * <p>A hot site needs neither the lock nor the compare-and-set, as in {@link OwnerStores}.
  */
 @NullMarked
 final class StridedAccesses {
@@ -37,25 +40,15 @@ final class StridedAccesses {
       ThreadState t, TableShadow shadow, int from, int to, int stride, int site, boolean write) {
     int end = Math.min(to - 1, from | (TableShadow.CHUNK - 1)) + 1;
     long[] words = shadow.words(from);
-    if (words == null || end - from < MIN_COUNT * stride || t.heldReads != null) {
+    if (words == null || t.heldReads != null) {
       return from;
     }
-    int first = TableShadow.wordIndex(from);
-    if (!LockFreeRules.isOrdered(t, words[first], words[first + 1])) {
-      return from;
-    }
-    ElementRuns ranges = shadow.makeRuns(from);
+    boolean isPlain = HotSites.isHot(site) && shadow.seemsToHaveOnlyWords(from);
     int done = from;
-    ranges.lock();
-    try {
-      ranges.open();
-      if (ranges.count() == 0
-          && shadow.atomics() == null
-          && CoarseChecks.allow(t, shadow, from, end, write)) {
-        done = recordLocked(t, words, from, end, stride, site, write);
-      }
-    } finally {
-      ranges.unlock();
+    if (isPlain) {
+      done = store(t, words, from, end, stride, site, write, true);
+    } else if (stride > 1 && end - from >= MIN_COUNT * stride) {
+      done = storeLocked(t, shadow, words, from, end, stride, site, write);
     }
     if (done != from) {
       Stacks.remember(t, site);
@@ -63,8 +56,40 @@ final class StridedAccesses {
     return done;
   }
 
-  private static int recordLocked(
-      ThreadState t, long[] words, int from, int end, int stride, int site, boolean write) {
+  private static int storeLocked(
+      ThreadState t,
+      TableShadow shadow,
+      long[] words,
+      int from,
+      int end,
+      int stride,
+      int site,
+      boolean write) {
+    int first = TableShadow.wordIndex(from);
+    if (!LockFreeRules.isOrdered(t, words[first], words[first + 1])) {
+      return from;
+    }
+    ElementRuns ranges = shadow.makeRuns(from);
+    ranges.lock();
+    try {
+      ranges.open();
+      return ranges.count() == 0 && shadow.atomics() == null
+          ? store(t, words, from, end, stride, site, write, false)
+          : from;
+    } finally {
+      ranges.unlock();
+    }
+  }
+
+  private static int store(
+      ThreadState t,
+      long[] words,
+      int from,
+      int end,
+      int stride,
+      int site,
+      boolean write,
+      boolean isPlain) {
     t.epochUsed = true;
     long now = Epoch.at(t.epoch, site);
     long orderedWrite = Epoch.NONE;
@@ -86,6 +111,8 @@ final class StridedAccesses {
       }
       if (!write) {
         words[i + 1] = now;
+      } else if (isPlain) {
+        words[i] = now;
       } else if (!Memory.U.compareAndSetLong(words, Memory.LONGS + ((long) i << 3), w, now)) {
         break;
       }

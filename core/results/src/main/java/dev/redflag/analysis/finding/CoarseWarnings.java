@@ -1,6 +1,5 @@
 package dev.redflag.analysis.finding;
 
-import dev.redflag.runtime.hot.CoarseChecks;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +9,14 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class CoarseWarnings {
+  /** Begins a doubt that only the stored results of release 0.11.0 have. */
+  private static final String DOUBT_OF_HOT_SITE = "The earlier line ran so often that Redflag ";
+
   private CoarseWarnings() {}
 
   /** Returns true if a doubt says that a hot site has not recorded the earlier access exactly. */
   static boolean isOfHotSite(@Nullable String doubt) {
-    return doubt != null && doubt.startsWith(CoarseChecks.DOUBT);
+    return doubt != null && doubt.startsWith(DOUBT_OF_HOT_SITE);
   }
 
   /**

@@ -99,6 +99,12 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
+  /** Like {@link #tryRecordOwnElement}, for a hot site for which the thread has a pass. */
+  default boolean tryStoreElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    return false;
+  }
+
   /**
    * Completes accesses to the elements {@code from}, {@code from + stride} and so on before {@code
    * to}, as far as that is cheap and they cannot race.

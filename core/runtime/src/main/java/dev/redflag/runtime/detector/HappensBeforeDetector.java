@@ -45,9 +45,7 @@ public abstract class HappensBeforeDetector extends Detector {
     if (kind == EdgeKind.SIGNAL) {
       return;
     }
-    if (kind == EdgeKind.EDGE || kind == EdgeKind.BARRIER) {
-      t.handOver();
-    }
+
     release(t, object, kind, t.releaseClock());
   }
 

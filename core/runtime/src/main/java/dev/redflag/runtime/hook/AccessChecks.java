@@ -4,7 +4,6 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.hot.ArrayOrder;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ShadowTable;
@@ -151,7 +150,7 @@ public final class AccessChecks {
       return false;
     }
     TableShadow shadow = t.arrays.shadowOf(array);
-    ArrayOrder.onExactAccess(t, shadow, site, write);
+
     return index < shadow.length() && checkTable(t, shadow, index, site, write, atomic);
   }
 

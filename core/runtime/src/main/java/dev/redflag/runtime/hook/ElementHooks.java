@@ -6,7 +6,8 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.WholeArrays;
+import dev.redflag.runtime.hot.Passes;
+import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
@@ -14,7 +15,6 @@ import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Values;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SiteHeat;
 import dev.redflag.runtime.thread.CheckedElements;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.RacedRanges;
@@ -23,10 +23,7 @@ import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
-/**
- * The hooks of single array elements. They try the thread's {@link CheckedRanges} and {@link
- * CheckedElements}, then the element's shadow words, and then the detector.
- */
+/** The hooks of single array elements. */
 public final class ElementHooks {
   private ElementHooks() {}
 
@@ -41,33 +38,22 @@ public final class ElementHooks {
   /** Checks an array load, given the thread's state. */
   @DontInline
   public static void readArray(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, 0, t, false)) { // Only a constant site has a cheap heat.
-      readArrayInline(array, index, site, t);
+    if (needsCheck(array, index, t, false)) {
+      checkElement(array, index, site, t, Moment.READ, false);
     }
   }
 
   /** Checks an array load, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void readArrayInline(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, SiteHeat.get(site), t, false)) {
+    if (needsCheck(array, index, t, false)) {
       readElement(array, index, site, t);
     }
   }
 
   @DontInline
   private static void readElement(Object array, int index, int site, ThreadState t) {
-    if (HotSites.isHot(site) && tryRecordCoarsely(array, index, site, t, false)) {
-      return;
-    }
-    if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, false)) {
-      return;
-    }
-    TableShadow shadow = cachedShadow(array, t);
-    if (shadow == null || !FAST_PATH.isRedundantRead(t, shadow, index)) {
-      checkFound(array, shadow, index, t, site, Moment.READ);
-    } else if (AccessChecks.skipsRepetitions()) {
-      noteRepetition(t, shadow, index, false);
-    }
+    checkElement(array, index, site, t, Moment.READ, false);
   }
 
   /** Checks an array store. */
@@ -81,115 +67,96 @@ public final class ElementHooks {
   /** Checks an array store, given the thread's state. */
   @DontInline
   public static void writeArray(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, 0, t, true)) {
-      writeArrayInline(array, index, site, t);
+    if (needsCheck(array, index, t, true)) {
+      checkElement(array, index, site, t, Moment.BEFORE_WRITE, true);
     }
   }
 
   /** Checks an array store, with the test of the checked range compiled into the caller. */
   @ForceInline
   public static void writeArrayInline(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, SiteHeat.get(site), t, true)) {
+    if (needsCheck(array, index, t, true)) {
       writeElement(array, index, site, t);
     }
   }
 
   @DontInline
   private static void writeElement(Object array, int index, int site, ThreadState t) {
-    if (HotSites.isHot(site) && tryRecordCoarsely(array, index, site, t, true)) {
-      return;
-    }
-    if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, true)) {
-      return;
-    }
-    TableShadow shadow = cachedShadow(array, t);
-    if (shadow == null || !FAST_PATH.isRedundantWrite(t, shadow, index)) {
-      checkFound(array, shadow, index, t, site, Moment.BEFORE_WRITE);
-    } else if (AccessChecks.skipsRepetitions()) {
-      noteRepetition(t, shadow, index, true);
-    }
+    checkElement(array, index, site, t, Moment.BEFORE_WRITE, true);
   }
 
-  /** A shortcut to the rules for hot sites, which {@link #checkFound} would reach too. */
+  /** The two shortcuts that are compiled into the program: a lone thread, and a checked range. */
   @ForceInline
-  private static boolean tryRecordCoarsely(
-      Object array, int index, int site, ThreadState t, boolean write) {
-    try {
-      return LoneThread.isFarOff(t) && WholeArrays.tryRecordCached(t, array, index, site, write);
-    } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
-      return true;
-    }
-  }
-
-  @ForceInline
-  private static void noteRepetition(ThreadState t, TableShadow shadow, int index, boolean write) {
-    try {
-      CheckedRanges.noteRepetition(t, FAST_PATH, shadow, index, write);
-    } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
-    }
-  }
-
-  @ForceInline
-  private static boolean needsCheck(
-      Object array, int index, int heat, ThreadState t, boolean write) {
+  private static boolean needsCheck(Object array, int index, ThreadState t, boolean write) {
     return ON
         && array != null
         && !(AccessChecks.EPOCHS && LoneThread.skips(t, array))
-        && !(AccessChecks.skipsRepetitions()
-            && CheckedRanges.contains(t, array, index, write, heat));
-  }
-
-  @ForceInline
-  private static TableShadow cachedShadow(Object array, ThreadState t) {
-    return WORDS || AccessChecks.skipsRepetitions() ? t.arrays.cached(array) : null;
+        && !(AccessChecks.skipsRepetitions() && CheckedRanges.contains(t, array, index, write));
   }
 
   /**
-   * Checks an access to an element.
-   *
-   * @param found the array's shadow; null where it is still to be found
+   * Tries the other shortcuts in the order of their cost. The last two are the rules for hot sites,
+   * whose other preconditions a pass stands for.
    */
-  @DontInline
-  private static void checkFound(
-      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
+  @ForceInline
+  private static void checkElement(
+      Object array, int index, int site, ThreadState t, Moment moment, boolean write) {
     try {
-      if (!StateShadows.trySkip(t, array) && !FAST_PATH.ignores(site, moment.writes())) {
-        TableShadow shadow =
-            WholeArrays.recordOrFind(t, array, found, index, index + 1, site, moment.writes());
-        if (shadow == null) {
+      if (AccessChecks.skipsRepetitions() && CheckedElements.trySkip(t, array, index, write)) {
+        return;
+      }
+      TableShadow shadow = t.arrays.cached(array);
+      if (shadow != null && trySkipRepetition(t, shadow, index, write)) {
+        return;
+      }
+      if (HotSites.ON && Passes.has(t, site) && LoneThread.isFarOff(t) && !t.inRuntime) {
+        boolean isRecorded =
+            shadow != null
+                ? FAST_PATH.tryStoreElement(t, shadow, index, site, write)
+                : YoungCells.tryRecordElement(t, array, index, site, write);
+        if (isRecorded) {
           return;
         }
-        // The callers do not find a large shadow, because the thread holds it only softly.
-        if (found == null
-            && AccessChecks.skipsRepetitions()
-            && FAST_PATH.isRedundantAccess(t, shadow, index, moment.writes())) {
-          noteRepetition(t, shadow, index, moment.writes());
-        } else {
-          checkNow(array, shadow, index, t, site, moment);
-        }
       }
+      findAndCheck(array, index, site, t, moment);
     } catch (Throwable error) {
       Faults.caught("access to an array element", error);
     }
   }
 
-  @ForceInline
-  private static void checkNow(
-      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
-    if (!t.inRuntime && !FAST_PATH.tryRecordOwnElement(t, found, index, site, moment.writes())) {
-      checkInFull(array, found, index, t, site, moment);
+  @DontInline
+  private static void findAndCheck(
+      Object array, int index, int site, ThreadState t, Moment moment) {
+    boolean write = moment.writes();
+    if (StateShadows.trySkip(t, array) || t.inRuntime || FAST_PATH.ignores(site, write)) {
+      return;
     }
+    TableShadow shadow = StateShadows.recordOrFind(t, array, index, index + 1, 1, write, site);
+    if (shadow != null
+        && !trySkipRepetition(t, shadow, index, write)
+        && !FAST_PATH.tryRecordOwnElement(t, shadow, index, site, write)) {
+      checkInFull(array, shadow, index, t, site, moment);
+    }
+  }
+
+  /** Returns true if the shadow shows that an access changes nothing, and notes the repetition. */
+  @ForceInline
+  private static boolean trySkipRepetition(
+      ThreadState t, TableShadow shadow, int index, boolean write) {
+    boolean isRedundant =
+        (WORDS || AccessChecks.skipsRepetitions())
+            && FAST_PATH.isRedundantAccess(t, shadow, index, write);
+    if (isRedundant && AccessChecks.skipsRepetitions()) {
+      CheckedRanges.noteRepetition(t, FAST_PATH, shadow, index, write);
+    }
+    return isRedundant;
   }
 
   @DontInline
   private static void checkInFull(
-      Object array, TableShadow found, int index, ThreadState t, int site, Moment moment) {
-    TableShadow shadow = found.isStale() ? t.arrays.shadowOf(array) : found;
-    boolean within = index >= 0 && index < shadow.length(); // else the access is about to fail
-    if (!within || t.inRuntime) {
-      return;
+      Object array, TableShadow shadow, int index, ThreadState t, int site, Moment moment) {
+    if (index < 0 || index >= shadow.length()) {
+      return; // The access is about to fail.
     }
     if (AccessChecks.EPOCHS && shadow.hasRaced) {
       checkRaced(array, shadow, index, t, site, moment);

@@ -4,13 +4,11 @@ import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 
-import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SiteHeat;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
@@ -91,14 +89,13 @@ public final class ProgressionHooks {
       Object array, int from, int to, int stride, ThreadState t, int site, boolean write) {
     try {
       boolean cached = AccessChecks.skipsRepetitions();
-      if ((cached && CheckedRanges.contains(t, array, from, to, write, SiteHeat.get(site)))
-          || t.inRuntime) {
+      if ((cached && CheckedRanges.contains(t, array, from, to, write)) || t.inRuntime) {
         return;
       }
       if (StateShadows.trySkip(t, array)) {
         return;
       }
-      TableShadow shadow = WholeArrays.recordOrFindStrided(t, array, site, write);
+      TableShadow shadow = StateShadows.recordOrFind(t, array, from, to, stride, write, site);
       if (shadow == null) {
         return;
       }

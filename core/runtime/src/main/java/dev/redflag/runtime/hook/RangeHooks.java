@@ -7,14 +7,12 @@ import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
-import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SiteHeat;
 import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.RacedRanges;
 import dev.redflag.runtime.thread.ThreadState;
@@ -78,15 +76,14 @@ public final class RangeHooks {
       Object array, int from, int to, ThreadState t, int site, boolean write) {
     try {
       boolean cached = AccessChecks.skipsRepetitions();
-      if (cached && CheckedRanges.contains(t, array, from, to, write, SiteHeat.get(site))) {
+      if (cached && CheckedRanges.contains(t, array, from, to, write)) {
         return;
       }
       if (t.inRuntime || StateShadows.trySkip(t, array)) {
         return;
       }
       ShadowRoom.lookWhereGrown();
-      TableShadow shadow =
-          WholeArrays.recordOrFind(t, array, t.arrays.cached(array), from, to, site, write);
+      TableShadow shadow = StateShadows.recordOrFind(t, array, from, to, 1, write, site);
       if (shadow == null) {
         return;
       }

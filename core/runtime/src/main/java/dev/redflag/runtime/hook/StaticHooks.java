@@ -168,7 +168,7 @@ public final class StaticHooks {
     if (AccessChecks.trySkipStatic(t, statics, location)) {
       return false;
     }
-    HotSites.use(t, site);
+    HotSites.use(site);
     long[] words = WORDS ? statics.words(location) : null;
     long slot = TableShadow.slot(location);
     boolean looksAgain =

@@ -1,6 +1,5 @@
 package dev.redflag.runtime.hot;
 
-import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -8,21 +7,26 @@ import jdk.internal.vm.annotation.ForceInline;
  * Keeps the number of an object's cell in HotSpot's mark word.
  *
  * <pre>
- *                  63        42 41   39 38             8 7        0
- *  JDK 17 to 23   |    site    |  lap  |   hash (31)    |   JVM    |
+ *                    63  49 48  39 38          8 7        0
+ *  JDK 17 to 23     |      |  lap |  hash (31)  |   JVM    |
  *
- *                  63        42 41             11 10 9   7 6      0
- *  JDK 24 and 25  |    site    |   hash (31)     |  | lap |  JVM   |
+ *                    63  52 51  42 41       11 10         0
+ *  JDK 24 and 25    |      |  lap | hash (31) |    JVM     |
+ *
+ *                    63         42 41       11 10 9   7 6 0
+ *  Compact headers  |     JVM     | hash (31) |  | lap |JVM|
  * </pre>
  *
  * <p>The identity hash is a permutation of the number's low 31 bits, and the lap is the rest. The
- * JVM does not use the bits of the lap and the site, and preserves them with the hash. No lap is 0,
- * so a hash that the JVM gave is never taken for a number. The site is that of the object's first
- * access. Compact headers have no room for it.
+ * JVM does not use the bits of the lap, and preserves them with the hash. No lap is 0, so a hash
+ * that the JVM gave is never taken for a number.
  */
 final class CellHeaders {
   private static final int HASH_BITS = 31;
-  private static final int LAP_MASK = 7;
+  private static final int HASH_SHIFT = Memory.HASH_SHIFT;
+  private static final boolean IS_COMPACT = (load(new int[0]) >>> (HASH_SHIFT + HASH_BITS)) != 0;
+  private static final int LAP_SHIFT = IS_COMPACT ? 7 : HASH_SHIFT + HASH_BITS;
+  private static final int LAP_MASK = IS_COMPACT ? 7 : 1_023;
 
   /** The lowest number of a cell. */
   static final long FIRST_NUMBER = 1L << HASH_BITS;
@@ -33,25 +37,28 @@ final class CellHeaders {
   /** Stands for a header that is displaced to where this thread cannot read it safely. */
   static final long UNKNOWN = -1;
 
-  private static final int HASH_SHIFT = Memory.HASH_SHIFT;
-  private static final int LAP_SHIFT = HASH_SHIFT == 8 ? 39 : 7;
-  private static final int SITE_SHIFT = Epoch.SITE_SHIFT;
-
   /** The lock bits, and the bit of biased locking. */
   private static final long LOCK_BITS = 7;
 
   private static final long UNLOCKED = 1;
+  private static final long INFLATED = 2;
+
+  /** Counts the collections that an object has survived, under most collectors. */
+  private static final long AGE_BITS = 0xF << 3;
 
   /** The last JDK whose use of the spare bits is known. */
   private static final int NEWEST_JDK = 25;
 
   private static final int SPREAD = 0x9E3779B1;
   private static final int SPREAD_INVERSE = 0x0E8B2F51;
-
-  private static final boolean HAS_SITE = (load(new int[0]) >>> SITE_SHIFT) == 0;
+  private static final int MIX = 0x85EBCA6B;
+  private static final int MIX_INVERSE = 0xA5CB9243;
 
   private static final long TAKEN_BITS =
-      ((long) Integer.MAX_VALUE << HASH_SHIFT) | ((long) LAP_MASK << LAP_SHIFT) | LOCK_BITS;
+      ((long) Integer.MAX_VALUE << HASH_SHIFT)
+          | ((long) LAP_MASK << LAP_SHIFT)
+          | AGE_BITS
+          | LOCK_BITS;
 
   /** Whether this JVM's headers can hold a number. */
   static final boolean ARE_USABLE = HotSites.ON && probe();
@@ -63,7 +70,10 @@ final class CellHeaders {
     return Memory.U.getLong(object, 0L);
   }
 
-  /** Returns true if a header is of an unlocked object without an identity hash. */
+  /**
+   * Returns true if a header is of a new, unlocked object without an identity hash. An object that
+   * has survived a collection would probably outlive its cells too.
+   */
   @ForceInline
   static boolean isFree(long header) {
     return (header & TAKEN_BITS) == UNLOCKED;
@@ -87,21 +97,20 @@ final class CellHeaders {
     return (hash(number) & 0x1F_FFF8) != 0;
   }
 
-  /** Gives an object its identity hash as the JVM does, unless its free header has changed. */
+  /** Gives an object its identity hash as the JVM does, if its header is free. */
   @ForceInline
-  static boolean tryNumber(Object object, long header, long number, int site) {
+  static boolean tryNumber(Object object, long number) {
+    long header = load(object);
     long numbered =
-        header
-            | ((long) hash(number) << HASH_SHIFT)
-            | ((number >>> HASH_BITS) << LAP_SHIFT)
-            | (HAS_SITE ? (long) site << SITE_SHIFT : 0);
-    return Memory.U.compareAndSetLong(object, 0L, header, numbered);
+        header | ((long) hash(number) << HASH_SHIFT) | ((number >>> HASH_BITS) << LAP_SHIFT);
+    return isFree(header) && Memory.U.compareAndSetLong(object, 0L, header, numbered);
   }
 
+  /** Numbers often have a constant distance, which must not show in any bits of their hashes. */
   @ForceInline
   private static int hash(long number) {
     int spread = ((int) number * SPREAD) & Integer.MAX_VALUE;
-    return spread ^ (spread >>> 16);
+    return ((spread ^ (spread >>> 16)) * MIX) & Integer.MAX_VALUE;
   }
 
   /** Returns the number in a header. It is below {@link #FIRST_NUMBER} if there is none. */
@@ -113,17 +122,13 @@ final class CellHeaders {
   /** Returns the number that has a hash in a lap. */
   @ForceInline
   static long number(int hash, long lap) {
-    return (lap << HASH_BITS) | (((hash ^ (hash >>> 16)) * SPREAD_INVERSE) & Integer.MAX_VALUE);
+    int mixed = (hash * MIX_INVERSE) & Integer.MAX_VALUE;
+    return (lap << HASH_BITS) | (((mixed ^ (mixed >>> 16)) * SPREAD_INVERSE) & Integer.MAX_VALUE);
   }
 
   @ForceInline
   private static long lap(long header) {
     return (header >>> LAP_SHIFT) & LAP_MASK;
-  }
-
-  /** Returns the site in a header with a number, or 0 if headers have no room for it. */
-  static int site(long header) {
-    return HAS_SITE ? (int) (header >>> SITE_SHIFT) : 0;
   }
 
   /**
@@ -142,16 +147,36 @@ final class CellHeaders {
     return Memory.hashIn(copy) == hash ? copy : UNKNOWN;
   }
 
+  /**
+   * Returns the header of an object with a hash, which another thread may have locked. Asking for
+   * the hash moves a displaced header out of that thread's stack, into a monitor. The JVM frees a
+   * monitor only after it has restored the header and every thread has passed a safepoint.
+   */
+  static long findBehindLock(Object object, int hash) {
+    for (int spins = 0;
+        spins < Memory.PATIENCE && System.identityHashCode(object) == hash;
+        spins = Memory.spin(spins)) {
+      long header = Memory.U.getLongVolatile(object, 0L);
+      if (Memory.hashIn(header) == hash) {
+        return header;
+      }
+      long copy = (header & 3) == INFLATED ? Memory.U.getLongVolatile(null, header & ~3L) : 0;
+      if (Memory.hashIn(copy) == hash && Memory.U.getLongVolatile(object, 0L) == header) {
+        return copy;
+      }
+    }
+    return 0;
+  }
+
   /** Tests that the JVM takes a number for the identity hash, and keeps it across a lock. */
   private static boolean probe() {
     int[] probe = new int[0];
-    long header = load(probe);
+    long header;
     long number = END_NUMBER - 1;
     if (Runtime.version().feature() > NEWEST_JDK
         || Memory.U.addressSize() != Long.BYTES
         || !Memory.HAS_RANDOM_HASHES
-        || !isFree(header)
-        || !tryNumber(probe, header, number, Epoch.MAX_SITE)) {
+        || !tryNumber(probe, number)) {
       return false;
     }
     synchronized (probe) {

@@ -4,113 +4,137 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.ShortLock;
 import dev.redflag.runtime.thread.HotState;
-import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
- * The memory of {@link YoungCells}: a ring of cells, each with a write word and a read word. It
- * lies outside the heap, so it costs the collector nothing, and only its used pages are resident.
+ * The memory of {@link YoungCells}: a ring of cells of two words. It lies outside the heap, so it
+ * costs the collector nothing, and only its used pages are resident.
  *
- * <p>A thread takes a block of consecutive numbers at a time, and initializes its cells. When the
- * ring comes round to a block that its thread has closed, each group of its cells is folded into a
- * summary: the latest of their words. The summaries form a second, longer ring. {@link #LOCK}
- * guards the life cycle of the blocks, and the summaries.
+ * <p>An object has a head, followed by one cell per location with its write word and read word. The
+ * head's first word is the object's key:
+ *
+ * <pre>
+ *   63    62        42 41 40                  0
+ *  +-----+------------+--+---------------------+
+ *  |moved|   thread   |1 | number of the head  |
+ *  +-----+------------+--+---------------------+
+ * </pre>
+ *
+ * <p>No epoch has bit 41, and no number is used twice, so a key shows that the cells after it are
+ * still the object's. A thread takes its cells from a block that it keeps open, and an open block
+ * is never reused.
  */
 final class CellRing {
-  /** The word of a cell whose history has moved to a table entry. */
-  static final long MOVED = Epoch.LOCKED;
+  /** Marks the key of an object whose history has moved to a table entry. */
+  static final long MOVED = Long.MIN_VALUE;
 
-  /** Marks a summary whose group was only read. No epoch has this bit. */
-  static final long ONLY_READ = Epoch.SHARED;
+  static final int CELL_BYTES = 2 * Long.BYTES;
 
-  private static final int CELL_BYTES = 2 * Long.BYTES;
   private static final int CELLS = 1 << HotSites.LIMITS.cellBits();
-  private static final int BLOCK = Math.min(256, CELLS / 16);
+  static final int BLOCK = 2_048;
   private static final int BLOCKS = CELLS / BLOCK;
-  private static final int GROUP = Math.min(32, BLOCK);
-  private static final int SUMMARIES = 1 << 20;
 
-  /** The number of later cells after which the history of a cell ends. */
-  static final long HISTORY = (long) SUMMARIES * GROUP;
+  /** The number of later cells after which an object is no longer young. */
+  static final int YOUTH = CELLS / 4;
 
-  private static final long BYTES = (long) CELLS * CELL_BYTES + (long) SUMMARIES * Long.BYTES;
+  private static final long OPEN = Long.MAX_VALUE;
+
   private static final long FIRST_CELL = CellHeaders.ARE_USABLE ? allocate() : 0;
-  private static final long FIRST_SUMMARY = FIRST_CELL + (long) CELLS * CELL_BYTES;
 
   /** Whether there are cells in this JVM. */
   static final boolean EXISTS = FIRST_CELL != 0;
 
-  /** The first number of the block at each position of the ring, or 0. */
-  private static final long[] STARTS = new long[EXISTS ? BLOCKS : 0];
+  /** Guards the fields below. */
+  private static final ShortLock LOCK = new ShortLock();
 
-  /** Whether a thread may still initialize cells at that position, which forbids its reuse. */
-  private static final boolean[] OPEN = new boolean[STARTS.length];
+  /** For each block, the value of {@link #nextStart} from which it may be reused. */
+  private static final long[] REUSABLE_AT = new long[EXISTS ? BLOCKS : 0];
 
-  static final ShortLock LOCK = new ShortLock();
+  /** The next free cell of each open block whose thread has ended. */
+  private static final long[] SPARE = new long[REUSABLE_AT.length];
 
-  /** Changed under the lock. A stale value only costs or saves one attempt. */
+  private static final long[] EMPTY_BLOCK = new long[EXISTS ? 2 * BLOCK : 0];
+
+  /* These are also read without the lock. A stale value only costs or saves one attempt. */
+  private static int spareBlocks;
   private static int openBlocks;
-
   private static long nextStart = CellHeaders.FIRST_NUMBER;
 
   private CellRing() {}
 
   private static long allocate() {
     try {
-      return Memory.U.allocateMemory(BYTES);
+      return Memory.U.allocateMemory((long) CELLS * CELL_BYTES);
     } catch (OutOfMemoryError e) {
       return 0;
     }
   }
 
-  /** Returns the address of a cell's write word. The read word follows it. */
+  /** Returns the address of a cell. */
   @ForceInline
   static long address(long number) {
     return FIRST_CELL + (number & (CELLS - 1)) * CELL_BYTES;
   }
 
-  /** Returns true if a number's cell has not been reused. This is a volatile load. */
+  /** Returns the key of an object that a thread has given cells. */
   @ForceInline
-  static boolean holds(long number) {
-    return Memory.U.getLongVolatile(STARTS, offset(number)) == (number & -BLOCK);
+  static long key(long number, int thread) {
+    return Epoch.at(number | Epoch.SHARED, thread);
   }
 
-  @ForceInline
-  private static int position(long number) {
-    return (int) (number & (CELLS - 1)) / BLOCK;
+  /** Returns the thread in a key. */
+  static int owner(long key) {
+    return Epoch.site(key & ~MOVED);
   }
 
-  @ForceInline
-  private static long offset(long number) {
-    return Memory.LONGS + (long) position(number) * Long.BYTES;
+  /** Returns the key in the head with a number, or 0 if that cell has been reused. */
+  static long findKey(long number) {
+    boolean wasCleared = number >= CellHeaders.FIRST_NUMBER && number < nextStart;
+    long key = wasCleared ? Memory.U.getLongVolatile(null, address(number)) : 0;
+    return (key & Epoch.MASK) == (number | Epoch.SHARED) ? key : 0;
   }
 
-  /** Returns the number of a cell that only this thread may initialize, or 0 if there is none. */
+  /** Returns true if a cell's block will not be reused soon. */
   @ForceInline
-  static long take(ThreadState t) {
-    HotState state = t.hot;
-    if (state.hasHandedOver) {
-      // A later epoch in their summary would hide that the earlier cells were handed over.
-      state.hasHandedOver = false;
-      state.nextCell = (state.nextCell + GROUP - 1) & -GROUP;
+  static boolean isYoung(long number) {
+    return nextStart - number <= YOUTH;
+  }
+
+  /** Returns true if a cell is in the thread's open block. */
+  @ForceInline
+  static boolean isOpen(HotState state, long number) {
+    return (number | (BLOCK - 1)) == state.blockEnd - 1;
+  }
+
+  /** Returns the number of the first of some empty cells, or 0 if there are none. */
+  @ForceInline
+  static long take(HotState state, int count) {
+    if (state.nextCell + count > state.blockEnd && !tryOpenBlock(state, count)) {
+      return 0;
     }
-    return state.nextCell < state.blockEnd || tryOpenBlock(t) ? state.nextCell++ : 0;
+    long first = state.nextCell;
+    state.nextCell = first + count;
+    return first;
   }
 
   @DontInline
-  private static boolean tryOpenBlock(ThreadState t) {
-    if (t.hot.blockEnd == 0 && isExhausted()) {
+  private static boolean tryOpenBlock(HotState state, int count) {
+    if (state.blockEnd == 0 && spareBlocks == 0 && isExhausted()) {
       return false;
     }
     LOCK.lock();
     try {
-      close(t.hot);
+      if (state.blockEnd == 0 && spareBlocks > 0) {
+        resume(state, SPARE[--spareBlocks]);
+        return state.nextCell + count <= state.blockEnd;
+      }
+      close(state);
       if (isExhausted()) {
         return false;
       }
-      open(t.hot);
+      open(state);
       return true;
     } finally {
       LOCK.held = 0;
@@ -118,80 +142,57 @@ final class CellRing {
   }
 
   private static boolean isExhausted() {
-    return openBlocks >= BLOCKS / 2 || nextStart >= CellHeaders.END_NUMBER - CELLS;
+    return openBlocks >= BLOCKS / 8 || nextStart >= CellHeaders.END_NUMBER - 2L * CELLS;
   }
 
   @ReservedStackAccess
   private static void open(HotState state) {
-    while (OPEN[position(nextStart)]) {
+    while (REUSABLE_AT[position(nextStart)] > nextStart) {
       nextStart += BLOCK;
     }
     long start = nextStart;
+    Memory.U.copyMemory(EMPTY_BLOCK, Memory.LONGS, null, address(start), BLOCK * CELL_BYTES);
+    REUSABLE_AT[position(start)] = OPEN;
     nextStart += BLOCK;
-    long previous = Memory.U.getAndSetLong(STARTS, offset(start), start);
-    for (long group = previous; previous != 0 && group < previous + BLOCK; group += GROUP) {
-      if (hasSummary(group)) {
-        Memory.U.putLong(summaryAddress(group), fold(group));
-      }
-    }
-    for (int i = 0; i < BLOCK * CELL_BYTES; i += Long.BYTES) {
-      Memory.U.putLong(address(start) + i, Epoch.NONE);
-    }
-    OPEN[position(start)] = true;
     openBlocks++;
-    state.nextCell = start;
-    state.blockEnd = start + BLOCK;
+    resume(state, start);
   }
 
-  /** Allows the reuse of the thread's block. */
-  static void closeBlock(ThreadState t) {
-    if (t.hot.blockEnd != 0) {
-      LOCK.lock();
-      try {
-        close(t.hot);
-      } finally {
-        LOCK.held = 0;
-      }
-    }
+  @ForceInline
+  private static void resume(HotState state, long cell) {
+    state.nextCell = cell;
+    state.blockEnd = (cell | (BLOCK - 1)) + 1;
   }
 
   private static void close(HotState state) {
     if (state.blockEnd != 0) {
-      OPEN[position(state.blockEnd - 1)] = false;
+      REUSABLE_AT[position(state.blockEnd - 1)] = nextStart + CELLS - YOUTH;
       openBlocks--;
       state.nextCell = 0;
       state.blockEnd = 0;
     }
   }
 
-  /** Returns the latest word of a group, whose cells all belong to one thread. */
-  private static long fold(long group) {
-    long latest = Epoch.NONE;
-    long kind = ONLY_READ;
-    for (int i = 0; i < 2 * GROUP; i++) {
-      long word = Memory.U.getLong(address(group) + (long) i * Long.BYTES);
-      if (Epoch.clock(word) > Epoch.clock(latest)) {
-        latest = word;
-      }
-      if (i % 2 == 0 && Epoch.clock(word) != 0) {
-        kind = 0;
-      }
+  /** Leaves the rest of an ending thread's block to the next thread that needs one. */
+  static void giveBack(HotState state) {
+    if (state.blockEnd == 0) {
+      return;
     }
-    return latest | kind;
+    LOCK.lock();
+    try {
+      if (state.nextCell < state.blockEnd) {
+        SPARE[spareBlocks++] = state.nextCell;
+        state.nextCell = 0;
+        state.blockEnd = 0;
+      }
+      close(state);
+    } finally {
+      LOCK.held = 0;
+    }
   }
 
-  /** Returns true if a number's history has not ended. The caller holds the lock. */
-  static boolean hasSummary(long number) {
-    return nextStart - (number & -BLOCK) <= HISTORY;
-  }
-
-  /** Returns the summary of a reused cell that {@linkplain #hasSummary has one}. */
-  static long summary(long number) {
-    return Memory.U.getLong(summaryAddress(number));
-  }
-
-  private static long summaryAddress(long number) {
-    return FIRST_SUMMARY + ((number / GROUP) & (SUMMARIES - 1)) * Long.BYTES;
+  private static int position(long number) {
+    return (int) (number & (CELLS - 1)) / BLOCK;
   }
 
   /** Returns the latest number that was given out and has a hash, or one below the first. */

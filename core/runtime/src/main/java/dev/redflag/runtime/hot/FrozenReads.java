@@ -25,7 +25,7 @@ public final class FrozenReads {
 
   /**
    * A ticket is reused only after the object with its words has died, so no thread can still record
-   * a read of that object. Changed under {@link ReaderPlanes#LOCK}.
+   * a read of that object. Changed under {@link FrozenPlanes#LOCK}.
    */
   private static @Nullable Ticket[] tickets = {};
 
@@ -86,7 +86,7 @@ public final class FrozenReads {
 
   @DontInline
   private static void enter(ThreadState t, Object base, int ticket, int site) {
-    boolean hasRoom = ticket < t.frozenReads.length || ReaderPlanes.tryExtend(t, ticket);
+    boolean hasRoom = ticket < t.frozenReads.length || FrozenPlanes.tryExtend(t, ticket);
     if (hasRoom && !t.isPresent(t.frozenReads[ticket])) {
       store(t, base, ticket, site);
     }
@@ -115,7 +115,7 @@ public final class FrozenReads {
 
   /** Returns a ticket with no reads, or -1 if none is free. */
   private static int takeTicket(Object base, int site) {
-    ReaderPlanes.LOCK.lock();
+    FrozenPlanes.LOCK.lock();
     try {
       if (tickets.length == 0) {
         tickets = new Ticket[TICKETS];
@@ -124,20 +124,20 @@ public final class FrozenReads {
         int ticket = cursor++ & (TICKETS - 1);
         Ticket holder = tickets[ticket];
         if (holder == null || holder.refersTo(null)) {
-          ReaderPlanes.clear(ticket);
+          FrozenPlanes.clear(ticket);
           tickets[ticket] = new Ticket(base, site);
           return ticket;
         }
       }
       return -1;
     } finally {
-      ReaderPlanes.LOCK.held = 0;
+      FrozenPlanes.LOCK.held = 0;
     }
   }
 
   /** Returns the reads that the planes hold of a frozen location. Some may be empty. */
   public static long[] readsOf(long r) {
-    return ReaderPlanes.entries(FrozenWord.ticket(r));
+    return FrozenPlanes.entries(FrozenWord.ticket(r));
   }
 
   /** Notes that a frozen location is written. */

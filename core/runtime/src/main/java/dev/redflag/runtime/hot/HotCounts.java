@@ -9,16 +9,13 @@ public enum HotCounts {
   HOT_SITES("sites that became hot"),
   COOLED_SITES("hot sites cooled by an unordered access"),
   OWNER_STORES("plain stores by an owner"),
-  YOUNG_OBJECTS("young objects with a cell"),
+  YOUNG_OBJECTS("young objects with cells"),
   PROMOTIONS("young objects moved to a table"),
-  OUTLIVED("objects that outlived their cell"),
+  SITES_WITHOUT_CELLS("sites whose objects live too long for cells"),
   FORGOTTEN("objects that outlived their history"),
   FROZEN("variables frozen"),
   THAWED("frozen variables written"),
-  FROZEN_READS("reads of frozen variables"),
-  WHOLE_ACCESSES("accesses recorded for a range of elements"),
-  DIVIDED_ARRAYS("arrays returned to single elements"),
-  SUSPICIONS("races suspected from a coarse history");
+  FROZEN_READS("reads of frozen variables");
 
   static final boolean ON = HotSites.LIMITS.counted();
 

@@ -7,8 +7,8 @@ import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Rule 1: a thread replaces an empty word, or one of its own, with a plain store. If another thread
- * accesses the location at the same moment, the two can miss each other until the next access.
+ * Rule 1: a thread that is ordered after both words of a location replaces one of them with a plain
+ * store. If another thread accesses the location at the same moment, one access can be missed.
  */
 public final class OwnerStores {
   private OwnerStores() {}
@@ -36,12 +36,11 @@ public final class OwnerStores {
         || (HotCounts.ON && (write ? t.isPresent(w) : t.hasRead(w, r)))) {
       return false;
     }
-    if (!isOwn(t, r)) {
-      return !write
-          && FrozenWord.isFrozen(r)
-          && FrozenReads.tryRecord(t, base, w, r, site, hasPass);
+    if (FrozenWord.isFrozen(r)) {
+      return !write && FrozenReads.tryRecord(t, base, w, r, site, hasPass);
     }
-    boolean isOrdered = isOwn(t, w) || (!write && w != Epoch.LOCKED && t.knows(w));
+    // A locked word has the bit of a shared one.
+    boolean isOrdered = ((w | r) & Epoch.SHARED) == 0 && isKnown(t, r) && isKnown(t, w);
     if (!isOrdered || !(hasPass || Passes.trySkipTrace(t, site))) {
       return false;
     }
@@ -49,6 +48,11 @@ public final class OwnerStores {
     Memory.U.putLong(base, write ? writeOffset : readOffset, Epoch.at(t.epoch, site));
     HotCounts.OWNER_STORES.add();
     return true;
+  }
+
+  @ForceInline
+  private static boolean isKnown(ThreadState t, long word) {
+    return word == Epoch.NONE || t.knows(word);
   }
 
   /** Returns true for an empty word too. No thread has the id of a locked or shared word. */

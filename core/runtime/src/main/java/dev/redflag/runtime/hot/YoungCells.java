@@ -4,21 +4,25 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.sync.SyncObject;
-import dev.redflag.runtime.thread.CheckedRanges;
+import dev.redflag.runtime.thread.HotState;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.reflect.Array;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Rule 2: an array or JDK object that is first accessed at a hot site gets a cell with two words
- * instead of a table entry. An object without an identity hash has no history, so that access
- * cannot race. The cell serves one thread at hot sites, at first for one phase. Any other access
- * looks the object up in its table, and {@link Promotion} then moves the history there.
+ * Rule 2: a short array or a JDK object that is first accessed at a hot site keeps its shadow words
+ * in the {@link CellRing} instead of a table entry. An object without an identity hash has no
+ * history, so that access cannot race. The cells serve that one thread at hot sites while they are
+ * young. Any other access looks the object up in its table, and {@link Promotion} then moves the
+ * words there.
  */
 public final class YoungCells {
-  /** Threads often divide a longer array, and its table entry costs little in comparison. */
-  private static final int MAX_LENGTH = 1_024;
+  /** The table entry of a longer array costs little in comparison with its words. */
+  private static final int MAX_LENGTH = 512;
+
+  /** The objects that a thread gives table entries first. Short-lived threads never use cells. */
+  private static final int DELAY = HotSites.LIMITS.period() - 1;
 
   /** Whether this run uses the rule. */
   public static final boolean ON = CellRing.EXISTS;
@@ -31,36 +35,66 @@ public final class YoungCells {
 
   private YoungCells() {}
 
-  /** Records an access at a hot site to any elements of an array, if it is or can be young. */
+  /** Records an access at a hot site to an element, if its array is or can be young. */
   @ForceInline
-  static boolean tryRecordArray(ThreadState t, Object array, int site, boolean write) {
-    if (!ON || Array.getLength(array) > MAX_LENGTH || !tryRecord(t, array, site, write)) {
-      return false;
-    }
-    int hash = Memory.peekHash(array);
-    CheckedRanges.addCoarse(t, hash, 0, Integer.MAX_VALUE, false); // A write covers later reads.
-    if (write) {
-      CheckedRanges.addCoarse(t, hash, 0, Integer.MAX_VALUE, true);
-    }
-    return true;
+  public static boolean tryRecordElement(
+      ThreadState t, Object array, int index, int site, boolean write) {
+    int length = Array.getLength(array);
+    return length <= MAX_LENGTH
+        && index >= 0
+        && index < length
+        && tryRecord(t, array, length, index, site, write);
   }
 
   /** Records an access at a hot site to the structure of a JDK object, if it is or can be young. */
   @DontInline
-  public static boolean tryRecord(ThreadState t, Object object, int site, boolean write) {
+  public static boolean tryRecordStructure(ThreadState t, Object object, int site, boolean write) {
+    return tryRecord(t, object, 1, 0, site, write);
+  }
+
+  @ForceInline
+  private static boolean tryRecord(
+      ThreadState t, Object object, int length, int location, int site, boolean write) {
     if (!ON || t.heldReads != null || t.inRuntime) {
       return false;
     }
     long header = CellHeaders.load(object);
-    return CellHeaders.isFree(header)
-        ? tryCreate(t, object, header, site, write)
-        : CellHeaders.hasNumber(header)
-            && tryUpdate(t, object, CellHeaders.number(header), site, write);
+    if (CellHeaders.isFree(header)) {
+      return tryCreate(t, object, length, location, location + 1, 1, site, write);
+    }
+    long number = ownNumber(t, header);
+    if (number == 0) {
+      return false;
+    }
+    long cell = CellRing.address(number) + (location + 1L) * CellRing.CELL_BYTES;
+    return isRepetition(t, cell, write)
+        || (tryReplace(t, word(cell, write), site) && confirm(t, number, site));
   }
 
   /**
-   * Ends an object's time in its cell, because it is used as a monitor. A lock can hide the header
-   * from other threads, so a later {@link Promotion} might not find the cell. The caller holds the
+   * Records accesses at a hot site to the elements {@code first}, {@code first + stride} and so on
+   * before {@code end}, if their array is or can be young.
+   */
+  @DontInline
+  public static boolean tryRecordElements(
+      ThreadState t, Object array, int first, int end, int stride, int site, boolean write) {
+    int length = Array.getLength(array);
+    if (!ON || length > MAX_LENGTH || first < 0 || t.heldReads != null || t.inRuntime) {
+      return false;
+    }
+    int to = Math.min(end, length);
+    int step = Math.min(stride, MAX_LENGTH);
+    long header = CellHeaders.load(array);
+    if (CellHeaders.isFree(header)) {
+      return tryCreate(t, array, length, first, to, step, site, write);
+    }
+    long number = ownNumber(t, header);
+    return number != 0 && tryUpdate(t, number, first, to, step, site, write);
+  }
+
+  /**
+   * Ends an object's time in its cells, because it is used as a monitor. A lock can hide the header
+   * from other threads, which would make a later {@link Promotion} expensive. The caller holds the
    * monitor, which no thread has entered with this sync object before.
    */
   public static void onFirstEnter(Object monitor, SyncObject entry) {
@@ -69,66 +103,107 @@ public final class YoungCells {
     }
   }
 
-  /** Returns true if the thread has written a young object in its present epoch. */
+  /** Returns true if the thread has written a young JDK object in its present epoch. */
   public static boolean isWrittenNow(ThreadState t, Object object) {
-    long header = CellHeaders.load(object);
-    if (!ON || !CellHeaders.hasNumber(header)) {
-      return false;
-    }
-    long number = CellHeaders.number(header);
-    return CellRing.holds(number) && t.isPresent(Memory.U.getLong(CellRing.address(number)));
+    long number = ON ? ownNumber(t, CellHeaders.load(object)) : 0;
+    return number != 0 && isRepetition(t, CellRing.address(number) + CellRing.CELL_BYTES, true);
   }
 
+  /** Returns the number in a header if the object is young and the thread's own, or else 0. */
+  @ForceInline
+  private static long ownNumber(ThreadState t, long header) {
+    long number = CellHeaders.number(header);
+    boolean isOwn =
+        CellHeaders.hasNumber(header)
+            && (CellRing.isYoung(number) || CellRing.isOpen(t.hot, number))
+            && Memory.U.getLong(CellRing.address(number)) == CellRing.key(number, t.number);
+    return isOwn ? number : 0;
+  }
+
+  @DontInline
   private static boolean tryCreate(
-      ThreadState t, Object object, long header, int site, boolean write) {
-    long number = CellRing.take(t);
+      ThreadState t,
+      Object object,
+      int length,
+      int from,
+      int to,
+      int step,
+      int site,
+      boolean write) {
+    HotState state = t.hot;
+    if (state.objectsWithoutCells < DELAY) {
+      state.objectsWithoutCells++;
+      return false;
+    }
+    boolean mayCreate = HotSites.mayUseCells(site) && !t.sharesNumber;
+    long number = mayCreate ? CellRing.take(state, length + 1) : 0;
     if (number == 0 || !CellHeaders.isUsable(number)) {
       return false;
     }
-    long cell = CellRing.address(number);
+    long head = CellRing.address(number);
     long now = Epoch.at(t.useEpoch(), site);
-    // The empty word names the thread, so that a delayed update cannot succeed in a reused cell.
-    long empty = Epoch.of(t.number, 0);
-    Memory.U.putLong(cell, write ? now : empty);
-    Memory.U.putLong(cell + Long.BYTES, write ? empty : now);
-    if (!CellHeaders.tryNumber(object, header, number, site)) {
+    Memory.U.putLong(head, CellRing.key(number, t.number));
+    for (int i = from; i < to; i += step) {
+      Memory.U.putLong(word(head + (i + 1L) * CellRing.CELL_BYTES, write), now);
+    }
+    if (!CellHeaders.tryNumber(object, number)) {
       return false;
     }
     HotCounts.YOUNG_OBJECTS.add();
+    Survivors.onCreate(object, number, site);
     Passes.remember(t, site);
     return true;
   }
 
   private static boolean tryUpdate(
-      ThreadState t, Object object, long number, int site, boolean write) {
-    if (!CellRing.holds(number)) {
-      return false;
+      ThreadState t, long number, int from, int to, int step, int site, boolean write) {
+    boolean isOpen = CellRing.isOpen(t.hot, number);
+    boolean hasChanged = false;
+    for (int i = from; i < to; i += step) {
+      long cell = CellRing.address(number) + (i + 1L) * CellRing.CELL_BYTES;
+      if (!isRepetition(t, cell, write)) {
+        hasChanged = true;
+        if (isOpen) {
+          Memory.U.putLong(word(cell, write), Epoch.at(t.useEpoch(), site));
+        } else if (!tryReplace(t, word(cell, write), site)) {
+          return false;
+        }
+      }
     }
-    long cell = CellRing.address(number);
-    long w = Memory.U.getLong(cell);
-    long r = Memory.U.getLong(cell + Long.BYTES);
-    long latest = Epoch.clock(w) > Epoch.clock(r) ? w : r;
-    if (w == CellRing.MOVED || r == CellRing.MOVED || !mayContinue(t, object, latest, site)) {
-      return false;
+    if (hasChanged && isOpen) {
+      Memory.U.fullFence();
     }
-    if (t.isPresent(w) || (!write && t.isPresent(r))) {
-      return true;
-    }
-    long now = Epoch.at(t.useEpoch(), site);
-    boolean isReplaced =
-        Memory.U.compareAndSetLong(null, write ? cell : cell + Long.BYTES, write ? w : r, now);
-    if (!isReplaced || !CellRing.holds(number)) { // The summary may lack the new word.
+    return !hasChanged || confirm(t, number, site);
+  }
+
+  @ForceInline
+  private static long word(long cell, boolean write) {
+    return write ? cell : cell + Long.BYTES;
+  }
+
+  /** FastTrack's same-epoch rules. */
+  @ForceInline
+  private static boolean isRepetition(ThreadState t, long cell, boolean write) {
+    return t.isPresent(Memory.U.getLong(cell))
+        || (!write && t.isPresent(Memory.U.getLong(cell + Long.BYTES)));
+  }
+
+  /** Never replaces another thread's word, which the cell may hold if this thread was delayed. */
+  @ForceInline
+  private static boolean tryReplace(ThreadState t, long address, int site) {
+    long previous = Memory.U.getLong(address);
+    return OwnerStores.isOwn(t, previous)
+        && Memory.U.compareAndSetLong(null, address, previous, Epoch.at(t.useEpoch(), site));
+  }
+
+  /** Follows a fence. Returns false if a promotion may have missed the new words. */
+  @ForceInline
+  private static boolean confirm(ThreadState t, long number, int site) {
+    if (Memory.U.getLongVolatile(null, CellRing.address(number))
+        != CellRing.key(number, t.number)) {
       return false;
     }
     Passes.remember(t, site);
     return true;
-  }
-
-  /** Threads do not divide a JDK object, so news of another thread does not matter for it. */
-  @ForceInline
-  private static boolean mayContinue(ThreadState t, Object object, long latest, int site) {
-    return t.hot.isOfPhase(latest, t.epoch)
-        || (t.hot.isSinceHandOver(latest, t.epoch) && !object.getClass().isArray())
-        || (Epoch.thread(latest) == t.number && !t.isOfOther(latest) && HotSites.tryRevisit(site));
   }
 }

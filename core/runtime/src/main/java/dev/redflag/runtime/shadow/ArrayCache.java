@@ -20,9 +20,6 @@ public final class ArrayCache {
   /** The thread's own read planes of the shadows in {@link #recent}, where it asked for them. */
   private ReadPlane[] planes = new ReadPlane[INITIAL_SIZE];
 
-  /** The thread's own footprints of reads of those shadows, where it asked for them. */
-  private Footprint[] reads = new Footprint[INITIAL_SIZE];
-
   /** Shadows that take much of the heap: not held so that the JVM could not take them. */
   private SoftReference<TableShadow[]> large;
 
@@ -93,31 +90,12 @@ public final class ArrayCache {
       misses = 0;
       recent = new TableShadow[recent.length << 1];
       planes = new ReadPlane[recent.length];
-      reads = new Footprint[recent.length];
     }
     int i = found.hash & recent.length - 1;
     recent[i] = found;
     planes[i] = null;
-    reads[i] = null;
-    return found;
-  }
 
-  /**
-   * Returns the thread's footprint at a shadow, which may be new, or null if there is no room. A
-   * reader does not look at the footprints of other readers, whose cache lines keep changing.
-   */
-  @ForceInline
-  public Footprint footprint(TableShadow shadow, int number, boolean write) {
-    int i = shadow.hash & (recent.length - 1);
-    boolean isCached = !write && recent[i] == shadow;
-    Footprint own = isCached ? reads[i] : shadow.footprints(write);
-    if (own == null || own.thread != number) {
-      own = shadow.makeFootprint(number, write);
-      if (isCached) {
-        reads[i] = own;
-      }
-    }
-    return own;
+    return found;
   }
 
   /** The read plane of the thread at a shadow; null where neither has one. */

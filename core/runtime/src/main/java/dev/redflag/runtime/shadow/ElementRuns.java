@@ -21,6 +21,7 @@ public final class ElementRuns {
   public static final int MAX = 8;
 
   private static final long LOCK = Memory.offset(ElementRuns.class, "lock");
+  private static final long STATE = Memory.offset(ElementRuns.class, "state");
 
   /** Of each run the first element and the end, the write word, and the read word. */
   private static final int FIELDS = 3;
@@ -66,6 +67,11 @@ public final class ElementRuns {
   /** A number that changes when the chunk gets runs and when it has none any more. */
   public int state() {
     return state;
+  }
+
+  /** Returns true if no element is in a run, with a plain load. */
+  boolean seemsClosed() {
+    return !isOpen(Memory.U.getInt(this, STATE));
   }
 
   /** Whether elements may be in runs, in that state. */

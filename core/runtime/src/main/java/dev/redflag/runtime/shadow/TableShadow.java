@@ -1,6 +1,5 @@
 package dev.redflag.runtime.shadow;
 
-import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.memory.Memory;
@@ -34,14 +33,7 @@ public final class TableShadow extends IdentityEntry {
   private static final long SIDE = Memory.offset(TableShadow.class, "side");
   private static final long ATOMICS = Memory.offset(TableShadow.class, "atomics");
   private static final long RUNS = Memory.offset(TableShadow.class, "runs");
-  private static final long LAST_WRITE = Memory.offset(TableShadow.class, "lastWrite");
-  private static final long LAST_READ = Memory.offset(TableShadow.class, "lastRead");
-  private static final long WRITES = Memory.offset(TableShadow.class, "writes");
-  private static final long READS = Memory.offset(TableShadow.class, "reads");
   private static final long VALUES = Memory.offset(TableShadow.class, "values");
-
-  /** The most threads with a footprint of one kind. Further threads use the exact rules. */
-  private static final int MAX_FOOTPRINTS = 64;
 
   /** Bytes of a shadow beside its chunks, and of its place in a table. */
   static final int WEIGHT = 120;
@@ -113,20 +105,6 @@ public final class TableShadow extends IdentityEntry {
   /** Where this is the state of a map: the shadow of its values; null until one is accessed. */
   private volatile ValueShadow values;
 
-  /** The last write to any element. Only the rules for hot sites keep it. */
-  public volatile long lastWrite;
-
-  /** Whether accesses must be checked one by one, and against the footprints. Never reset. */
-  public volatile boolean isDivided;
-
-  /** The last exact read of any element, or {@link Epoch#SHARED} after unordered ones. */
-  public volatile long lastRead;
-
-  /** The lists of footprints, which only grow. */
-  private volatile Footprint writes;
-
-  private volatile Footprint reads;
-
   /** Whether a thread may have cached a range of these elements as checked. Accessed racily. */
   public boolean hasCheckedRanges;
 
@@ -152,7 +130,7 @@ public final class TableShadow extends IdentityEntry {
     table = null;
     age = AGELESS;
     holds = Holds.ELEMENTS;
-    isDivided = true;
+
     chunks = null;
   }
 
@@ -292,8 +270,31 @@ public final class TableShadow extends IdentityEntry {
 
   @DontInline
   private Object makeChunk(int number) {
-    int size = OBJECTS ? 1 : Math.min(CHUNK, length - (number << CHUNK_BITS));
-    Object made = newChunk(size);
+    return publish(number, newChunk(chunkSize(number)));
+  }
+
+  /**
+   * Creates the chunk of a range of elements, and gives them the same words.
+   *
+   * @return false if the chunk exists already
+   */
+  public boolean tryCreateChunk(int from, int to, long written, long read) {
+    if (words(from) != null || !hasRoom(from)) {
+      return false;
+    }
+    long[] words = (long[]) newChunk(chunkSize(from >>> CHUNK_BITS));
+    for (int i = from; i < to; i++) {
+      words[wordIndex(i)] = written;
+      words[wordIndex(i) + 1] = read;
+    }
+    return publish(from >>> CHUNK_BITS, words) == words;
+  }
+
+  private int chunkSize(int number) {
+    return OBJECTS ? 1 : Math.min(CHUNK, length - (number << CHUNK_BITS));
+  }
+
+  private Object publish(int number, Object made) {
     Object there =
         chunks == null
             ? Memory.U.compareAndExchangeReference(this, FIRST, null, made)
@@ -303,7 +304,7 @@ public final class TableShadow extends IdentityEntry {
       return there;
     }
     if (table != null) {
-      table.grew(bytes(size));
+      table.grew(bytes(chunkSize(number)));
     }
     return made;
   }
@@ -342,6 +343,19 @@ public final class TableShadow extends IdentityEntry {
     return r instanceof ElementRuns[] many
         ? (ElementRuns) Memory.U.getReferenceVolatile(many, runsOffset(location >>> CHUNK_BITS))
         : (ElementRuns) r;
+  }
+
+  /**
+   * Returns true if a location's words are its whole history, apart from shared reads. The loads
+   * are plain, so the answer can miss a change that another thread is making at this moment.
+   */
+  @ForceInline
+  public boolean seemsToHaveOnlyWords(int location) {
+    Object all = Memory.U.getReference(this, RUNS);
+    Object own = all instanceof ElementRuns[] many ? many[location >>> CHUNK_BITS] : all;
+    return (own == null || ((ElementRuns) own).seemsClosed())
+        && Memory.U.getReference(this, ATOMICS) == null
+        && !isStale();
   }
 
   /** The runs of the chunk that a location lies in, made now where there are none. */
@@ -421,69 +435,9 @@ public final class TableShadow extends IdentityEntry {
     if (found != null) {
       return found;
     }
-    ValueShadow made = ValueShadow.of(table, size, Footprint.ofValues(reads));
+    ValueShadow made = ValueShadow.of(table, size);
     Object there = Memory.U.compareAndExchangeReference(this, VALUES, null, made);
     return there == null ? made : (ValueShadow) there;
-  }
-
-  /** Sets {@link #lastWrite} without a fence. */
-  @ForceInline
-  public void setLastWritePlainly(long word) {
-    Memory.U.putLong(this, LAST_WRITE, word);
-  }
-
-  /** Compares and sets {@link #lastWrite}. */
-  @ForceInline
-  public boolean tryReplaceLastWrite(long expected, long word) {
-    return Memory.U.compareAndSetLong(this, LAST_WRITE, expected, word);
-  }
-
-  /** Compares and sets {@link #lastRead}. */
-  public boolean tryReplaceLastRead(long expected, long word) {
-    return Memory.U.compareAndSetLong(this, LAST_READ, expected, word);
-  }
-
-  /** Returns the first footprint of writes or of reads, or null. */
-  @ForceInline
-  public Footprint footprints(boolean write) {
-    return write ? writes : reads;
-  }
-
-  /** Returns the footprint of a thread id, which may be new, or null if there is no room. */
-  @DontInline
-  Footprint makeFootprint(int thread, boolean write) {
-    while (true) {
-      Footprint head = footprints(write);
-      int count = 0;
-      for (Footprint known = head; known != null; known = known.next, count++) {
-        if (known.thread == thread) {
-          return known;
-        }
-      }
-      if (count >= MAX_FOOTPRINTS || ShadowRoom.isShort()) {
-        return null;
-      }
-      Footprint made = new Footprint(Footprint.Kind.ELEMENTS, thread, head);
-      if (Memory.U.compareAndSetReference(this, write ? WRITES : READS, head, made)) {
-        hasCheckedRanges = true;
-        if (table != null) {
-          table.grew(Footprint.WEIGHT);
-        }
-        return made;
-      }
-    }
-  }
-
-  /** Starts a shadow that is not published yet with footprints, either of which may be null. */
-  public void inherit(Footprint written, Footprint read) {
-    writes = written;
-    reads = read;
-    hasCheckedRanges = true;
-    if (holds != Holds.ELEMENTS) {
-      isDivided = written != null || read != null;
-    } else if (written != null) {
-      lastWrite = written.word;
-    }
   }
 
   /** The history of the values is none any more: a thread writes the structure of the map. */
@@ -507,7 +461,7 @@ public final class TableShadow extends IdentityEntry {
     long weight = WEIGHT + (WORDS && side instanceof ReadPlanes planes ? planes.weight() : 0);
     ValueShadow ofValues = values;
     weight += ofValues == null ? 0 : ofValues.weight();
-    weight += Footprint.weight(writes) + Footprint.weight(reads);
+
     if (chunks == null) {
       weight += first == null ? 0 : bytes(OBJECTS ? 1 : length);
       return weight + (runs == null ? 0 : RUNS_WEIGHT);

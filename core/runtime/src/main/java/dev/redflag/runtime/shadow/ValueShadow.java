@@ -43,21 +43,19 @@ public final class ValueShadow {
 
   private volatile ValueShadow next;
 
-  private ValueShadow(ShadowTable table, int slots, Footprint reads) {
+  private ValueShadow(ShadowTable table, int slots) {
     this.table = table;
     places = new long[slots];
     locations = new TableShadow(null, 0, slots, table, TableShadow.Holds.STATE);
-    if (reads != null) {
-      locations.inherit(null, reads);
-    }
+
     if (table != null) {
       table.grew(WEIGHT + ((long) slots << 3));
     }
   }
 
   /** The first level for a map that holds so many values. */
-  static ValueShadow of(ShadowTable table, int size, Footprint reads) {
-    return new ValueShadow(table, Math.min(slots(size), FIRST), reads);
+  static ValueShadow of(ShadowTable table, int size) {
+    return new ValueShadow(table, Math.min(slots(size), FIRST));
   }
 
   /** A power of two that leaves a part of the slots free. */
@@ -134,9 +132,7 @@ public final class ValueShadow {
     if (found != null) {
       return found;
     }
-    ValueShadow made =
-        new ValueShadow(
-            table, Math.max(slots(size), places.length << 1), locations.footprints(false));
+    ValueShadow made = new ValueShadow(table, Math.max(slots(size), places.length << 1));
     Object there = Memory.U.compareAndExchangeReference(this, NEXT, null, made);
     return there == null ? made : (ValueShadow) there;
   }

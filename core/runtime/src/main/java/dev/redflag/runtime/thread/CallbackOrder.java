@@ -65,7 +65,7 @@ public final class CallbackOrder {
 
   /** Notes that a thread starts or notifies another one. */
   public static void onHandOver(ThreadState t) {
-    t.handOver();
+
     CallbackOrder order = t.jdk.callbacks;
     if (order != null) {
       order.handOvers++;

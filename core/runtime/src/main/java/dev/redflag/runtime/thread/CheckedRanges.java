@@ -25,13 +25,11 @@ public final class CheckedRanges {
    *   key:    | rest of the hash (22) | epoch (42)               |
    *   range:  | length (32)           | first element (32)       |
    *
-   * A release changes the epoch, which invalidates all entries at once. The key of a range that a
-   * coarse history covers also has the bit COARSE, and that range counts only at hot sites. Their
-   * negative heat masks the bit, because a branch would enlarge every inlined check.
+   * A release changes the epoch, which invalidates all entries at once.
    */
   private static final int SLOT_BITS = 9;
   private static final int EPOCH_BITS = Epoch.SITE_SHIFT;
-  private static final long COARSE = Epoch.SHARED;
+
   private static final int ENTRY_BYTES = 2 * Long.BYTES;
 
   /** The table of all threads that have no range yet. It stays empty. */
@@ -73,19 +71,14 @@ public final class CheckedRanges {
 
   private CheckedRanges() {}
 
-  /**
-   * Returns whether an access to an element repeats one of the thread's current epoch.
-   *
-   * @param heat negative if the site is hot
-   */
+  /** Returns whether an access to an element repeats one of the thread's current epoch. */
   @ForceInline
-  public static boolean contains(ThreadState t, Object array, int index, boolean write, int heat) {
+  public static boolean contains(ThreadState t, Object array, int index, boolean write) {
     int hash = Memory.peekHash(array);
     long[] table = t.checkedRanges;
     long entry = entry(hash, write);
     // The table is never null, but the test shows the JIT compiler that the loads are in the heap.
-    if (table == null
-        || ((Memory.U.getLong(table, entry) ^ key(t, hash)) & ~(heat & COARSE)) != 0) {
+    if (table == null || Memory.U.getLong(table, entry) != key(t, hash)) {
       return false;
     }
     long range = Memory.U.getLong(table, entry + Long.BYTES);
@@ -94,19 +87,9 @@ public final class CheckedRanges {
 
   /** Returns whether accesses from {@code from} to before {@code to} are all repetitions. */
   @ForceInline
-  public static boolean contains(
-      ThreadState t, Object array, int from, int to, boolean write, int heat) {
-    long range = range(t, Memory.peekHash(array), write, heat);
+  public static boolean contains(ThreadState t, Object array, int from, int to, boolean write) {
+    long range = range(t, Memory.peekHash(array), write);
     return from >= start(range) && to <= end(range);
-  }
-
-  /** Replaces the range of an object by one that the thread has just recorded coarsely. */
-  @ForceInline
-  public static void addCoarse(ThreadState t, int hash, int from, int to, boolean write) {
-    if (t.checkedRanges != NONE || (--t.repetitionsUntilSearch < 0 && tryCreateTable(t))) {
-      long range = ((long) (to - from) << Integer.SIZE) | from;
-      store(t, entry(hash, write), key(t, hash) | COARSE, range);
-    }
   }
 
   @DontInline
@@ -146,7 +129,7 @@ public final class CheckedRanges {
     if (index < 0 || index >= shadow.length() || shadow.hasRaced) {
       return;
     }
-    long known = range(t, shadow.hash(), write, 0);
+    long known = range(t, shadow.hash(), write);
     int from = rules.unitStart(shadow, index);
     int to = rules.unitEnd(shadow, index);
     int steps = 0;
@@ -203,7 +186,7 @@ public final class CheckedRanges {
 
   /** Joins a range with the known one if they touch, and otherwise keeps the longer one. */
   private static void merge(ThreadState t, int hash, int from, int to, boolean write) {
-    long known = range(t, hash, write, 0);
+    long known = range(t, hash, write);
     boolean touches = from <= end(known) && start(known) <= to;
     int start = touches ? Math.min(from, start(known)) : from;
     long length = (touches ? Math.max(to, end(known)) : to) - (long) start;
@@ -231,9 +214,9 @@ public final class CheckedRanges {
   }
 
   @ForceInline
-  private static long range(ThreadState t, int hash, boolean write, int heat) {
+  private static long range(ThreadState t, int hash, boolean write) {
     long entry = entry(hash, write);
-    return ((Memory.U.getLong(t.checkedRanges, entry) ^ key(t, hash)) & ~(heat & COARSE)) == 0
+    return Memory.U.getLong(t.checkedRanges, entry) == key(t, hash)
         ? Memory.U.getLong(t.checkedRanges, entry + Long.BYTES)
         : 0;
   }

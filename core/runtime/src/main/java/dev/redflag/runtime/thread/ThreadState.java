@@ -57,7 +57,7 @@ public final class ThreadState {
   public int number;
 
   /** Whether other living threads have the same number, since all are taken. */
-  boolean sharesNumber;
+  public boolean sharesNumber;
 
   /** The present epoch, site bits zero. Read by the hooks' fast path. */
   public long epoch;
@@ -249,7 +249,7 @@ public final class ThreadState {
     this.id = id;
     this.number = number;
     begin(Epoch.of(number, ownClock));
-    hot.begin(epoch);
+
     this.clock = inherited;
     this.history = new History(name, ownClock, null);
     this.virtual = thread != null && Memory.isVirtual(thread);
@@ -538,21 +538,11 @@ public final class ThreadState {
         lastAcquired = released;
       } else {
         clock = joined;
-        hot.onNews(endOfPhase());
       }
       if (sharesNumber) {
         stepAhead();
       }
     }
-  }
-
-  /** Notes that the thread is about to give work to another one. */
-  public void handOver() {
-    hot.onHandOver(endOfPhase());
-  }
-
-  private long endOfPhase() {
-    return epochUsed ? epoch : epoch - 1;
   }
 
   /** Keeps the own entry below the epoch, where another thread with this number drove it up. */

@@ -360,7 +360,7 @@ public final class Threads {
     s.number = NUMBERS.number;
     s.sharesNumber = NUMBERS.isShared;
     s.begin(Epoch.of(NUMBERS.number, NUMBERS.clock));
-    s.hot.begin(s.epoch);
+
     s.history = Histories.register(s.history, NUMBERS.number, NUMBERS.clock);
   }
 

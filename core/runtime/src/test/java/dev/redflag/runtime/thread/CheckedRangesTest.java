@@ -30,7 +30,7 @@ class CheckedRangesTest {
 
   private int[] covered(boolean write) {
     return IntStream.range(-5, 305)
-        .filter(i -> CheckedRanges.contains(thread, array, i, write, 0))
+        .filter(i -> CheckedRanges.contains(thread, array, i, write))
         .toArray();
   }
 
@@ -40,9 +40,9 @@ class CheckedRangesTest {
     CheckedRanges.add(thread, shadow, 5, 7, false);
     assertThat(covered(true)).containsExactly(3, 4);
     assertThat(covered(false)).containsExactly(3, 4, 5, 6);
-    assertThat(CheckedRanges.contains(thread, array, 3, 7, false, 0)).isTrue();
-    assertThat(CheckedRanges.contains(thread, array, 3, 8, false, 0)).isFalse();
-    assertThat(CheckedRanges.contains(thread, new int[300], 3, false, 0)).isFalse();
+    assertThat(CheckedRanges.contains(thread, array, 3, 7, false)).isTrue();
+    assertThat(CheckedRanges.contains(thread, array, 3, 8, false)).isFalse();
+    assertThat(CheckedRanges.contains(thread, new int[300], 3, false)).isFalse();
   }
 
   @Test
@@ -71,11 +71,11 @@ class CheckedRangesTest {
   void aRaceEndsTheRangesOfItsArray() {
     ThreadState current = busy(Threads.current());
     CheckedRanges.add(current, shadow, 0, 300, true);
-    assertThat(CheckedRanges.contains(current, array, 1, true, 0)).isTrue();
+    assertThat(CheckedRanges.contains(current, array, 1, true)).isTrue();
     CheckedRanges.noteRace(shadow);
     CheckedRanges.add(current, shadow, 0, 300, true);
-    assertThat(CheckedRanges.contains(current, array, 1, true, 0)).isFalse();
-    assertThat(CheckedRanges.contains(current, array, 1, false, 0)).isFalse();
+    assertThat(CheckedRanges.contains(current, array, 1, true)).isFalse();
+    assertThat(CheckedRanges.contains(current, array, 1, false)).isFalse();
   }
 
   @Test

@@ -27,7 +27,6 @@ import dev.redflag.runtime.config.HotLimits;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
-import dev.redflag.runtime.hot.HotSites;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
@@ -168,7 +167,7 @@ public record FullMode(Options options, boolean replayable) implements AgentMode
       Instrumentation instrumentation) {
     Sweeping sweeping = new Sweeping();
     context.contributions().addAtTestStart(sweeping::beforeTest);
-    context.contributions().addAtTestStart(HotSites::onTestStart);
+
     weaving.start(
         context,
         instrumentation,

@@ -3,7 +3,6 @@ package dev.redflag.runtime.jdk.objects.calls;
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
-import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.jdk.objects.StateAccess;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
@@ -21,8 +20,6 @@ import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.shadow.TableShadow;
-import dev.redflag.runtime.site.SiteHeat;
-import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.LateTracking;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -116,8 +113,7 @@ public final class StateCalls {
     }
     if (call.way() == CallEffect.Way.NONE
         || t.inRuntime
-        || (call.skippable() && t.ignoresHistory())
-        || (HotSites.ON && call.ofElement() && isInCheckedRange(t, receiver, call, index, site))) {
+        || (call.skippable() && t.ignoresHistory())) {
       return;
     }
     try {
@@ -130,15 +126,6 @@ public final class StateCalls {
     } catch (Throwable error) {
       Faults.caught("call on a JDK object", error);
     }
-  }
-
-  /** As in {@link #isRedundant}, the call that has recorded the range has read the structure. */
-  @ForceInline
-  private static boolean isInCheckedRange(
-      ThreadState t, Object list, CallEffect call, int index, int site) {
-    Object array = Memory.U.getReference(list, call.through());
-    boolean write = call.way() == CallEffect.Way.WRITE_ELEMENT;
-    return array != null && CheckedRanges.contains(t, array, index, write, SiteHeat.get(site));
   }
 
   /** The most frequent case: an unconditional access to the receiver's own state. */
@@ -156,7 +143,7 @@ public final class StateCalls {
     if (call.ofElement() && index >= 0 && index < Memory.U.getInt(o, call.size())) {
       Object array = Memory.U.getReference(o, call.through());
       boolean write = call.way() == CallEffect.Way.WRITE_ELEMENT;
-      TableShadow elements = StateChecks.recordOrFind(t, array, index, index + 1, write, site);
+      TableShadow elements = StateShadows.recordOrFind(t, array, index, index + 1, 1, write, site);
       if (elements != null && index < elements.length()) { // the array may have been replaced
         StateChecks.check(t, elements, index, name, write, site);
       }

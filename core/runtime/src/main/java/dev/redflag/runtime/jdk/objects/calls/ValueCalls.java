@@ -2,6 +2,7 @@ package dev.redflag.runtime.jdk.objects.calls;
 
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
+import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.jdk.objects.Outcome;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
@@ -126,7 +127,16 @@ public final class ValueCalls {
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    TableShadow state = StateShadows.of(t, map, false, site);
+    if (StateShadows.trySkip(t, map)) {
+      return;
+    }
+    TableShadow state = StateShadows.recordOrFind(t, map, false, site);
+    if (state == null) {
+      if (!YoungCells.isWrittenNow(t, map)) {
+        MapValues.checkValue(t, map, MapPlaces.of(map, key), key, false, site);
+      }
+      return;
+    }
     StateChecks.check(t, state, 0, effect.reported(), false, site);
     if (!MapValues.isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
@@ -330,7 +340,7 @@ public final class ValueCalls {
     try {
       boolean changed = MapPlaces.structure(map) >>> 1 != kept >>> 1;
       TableShadow state =
-          changed ? StateShadows.of(t, map, true, site) : StateShadows.ofValues(t, map, true, site);
+          changed ? StateShadows.of(t, map, true, site) : StateShadows.ofValues(t, map);
       if (changed) {
         StateChecks.check(t, state, 0, call.effect().reported(), true, site);
         MapValues.discardIfOutgrown(state, map);

@@ -7,7 +7,6 @@ import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.WholeArrays;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -100,7 +99,7 @@ public final class StateChecks {
     if (array == null || from >= to || StateShadows.trySkip(t, array)) {
       return;
     }
-    TableShadow shadow = recordOrFind(t, array, from, to, write, site);
+    TableShadow shadow = StateShadows.recordOrFind(t, array, from, to, 1, write, site);
     if (shadow == null) {
       return;
     }
@@ -108,12 +107,6 @@ public final class StateChecks {
       nameIfNeeded(t, shadow, name);
     }
     checkRange(t, shadow, name == null ? array : null, name, write, from, to, site);
-  }
-
-  /** Returns the shadow of an array, or null if a coarse history records the access to a range. */
-  public static @Nullable TableShadow recordOrFind(
-      ThreadState t, Object array, int from, int to, boolean write, int site) {
-    return WholeArrays.recordOrFind(t, array, t.arrays.cached(array), from, to, site, write);
   }
 
   /** Checks an access to bytes of a direct buffer, given the shadow of its memory. */

@@ -24,8 +24,7 @@ public final class StateShadows {
 
   /**
    * Returns the shadow of a JDK object's state, or {@link ThreadState#unrecordedState} if the
-   * access is skipped, or recorded in the object's young cell. A read stands for reads of a map's
-   * values too.
+   * access is skipped, or recorded in the object's young cell.
    *
    * @param write whether the access writes the structure
    */
@@ -38,19 +37,40 @@ public final class StateShadows {
   @ForceInline
   public static @Nullable TableShadow recordOrFind(
       ThreadState t, Object owner, boolean write, int site) {
-    boolean isHot = HotSites.use(t, site) && t.jdk.doubtOfReads == null;
-    return isHot && YoungCells.tryRecord(t, owner, site, write) ? null : t.arrays.stateOf(owner);
+    return mayUseCells(t, site) && YoungCells.tryRecordStructure(t, owner, site, write)
+        ? null
+        : t.arrays.stateOf(owner);
+  }
+
+  /**
+   * Returns the shadow of an array, or null if its young cells record the accesses to the elements
+   * {@code from}, {@code from + stride} and so on before {@code to}.
+   */
+  @ForceInline
+  public static @Nullable TableShadow recordOrFind(
+      ThreadState t, Object array, int from, int to, int stride, boolean write, int site) {
+    boolean mayUseCells = mayUseCells(t, site);
+    TableShadow cached = t.arrays.cached(array);
+    if (cached != null && !cached.isStale()) {
+      return cached;
+    }
+    return mayUseCells && YoungCells.tryRecordElements(t, array, from, to, stride, site, write)
+        ? null
+        : t.arrays.shadowOf(array);
+  }
+
+  /** Counts a slow path. A read that is in doubt is only checked, and never recorded. */
+  @ForceInline
+  private static boolean mayUseCells(ThreadState t, int site) {
+    return HotSites.use(site) && t.jdk.doubtOfReads == null;
   }
 
   /**
    * Returns the shadow of a map's state for an access to a value, or {@link
-   * ThreadState#unrecordedState}. A cell holds the write of a value only as part of a write of the
-   * structure in the same epoch.
+   * ThreadState#unrecordedState}. A cell has no room for keys, so the map leaves it unless a write
+   * of the structure in the same epoch covers the access.
    */
-  public static TableShadow ofValues(ThreadState t, Object map, boolean mayWrite, int site) {
-    if (!mayWrite) {
-      return of(t, map, false, site);
-    }
+  public static TableShadow ofValues(ThreadState t, Object map) {
     return trySkip(t, map) || YoungCells.isWrittenNow(t, map)
         ? t.unrecordedState()
         : t.arrays.stateOf(map);

@@ -80,7 +80,7 @@ public final class MapValues {
 
   private static void checkWalk(
       ThreadState t, Object map, @Nullable Object sought, boolean stops, boolean write, int site) {
-    TableShadow state = StateShadows.ofValues(t, map, write, site);
+    TableShadow state = StateShadows.ofValues(t, map);
     if (!isCovered(t, state)) {
       MapPlaces.Walk walk = new MapPlaces.Walk(map, sought, stops);
       for (int i = 0; i < walk.count(); i++) {
@@ -93,7 +93,7 @@ public final class MapValues {
   public static void checkValue(
       ThreadState t, Object map, long slot, @Nullable Object key, boolean write, int site) {
     if (slot != MapPlaces.NONE) {
-      TableShadow state = StateShadows.ofValues(t, map, write, site);
+      TableShadow state = StateShadows.ofValues(t, map);
       if (!isCovered(t, state)) {
         checkSlot(t, map, state, slot, key, write, site);
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * passes to a thread that is ordered after it, whose reads may then replace the old ones. A thread
  * without a plane uses the exact rules.
  */
-final class ReaderPlanes {
+final class FrozenPlanes {
   /** The frozen reads after which a thread gets a plane. Short-lived threads never do. */
   private static final int DELAY = 4 * (HotSites.LIMITS.period() - 1);
 
@@ -45,7 +45,7 @@ final class ReaderPlanes {
     long lastEpoch;
   }
 
-  private ReaderPlanes() {}
+  private FrozenPlanes() {}
 
   /** Tries to make the thread's plane long enough for a ticket. */
   static boolean tryExtend(ThreadState t, int ticket) {
