@@ -68,9 +68,8 @@ final class FastTrackRuns {
     if (!runs.has(at, element)) {
       return;
     }
-    if (runs.readers(at) == null
-        && shadow.tryCreateChunk(runs.from(at), runs.to(at), runs.written(at), runs.read(at))) {
-      runs.remove(at); // Nobody else could see the new words, so they needed no compare-and-set.
+    if (!runs.hadSeveralReaders() && shadow.tryCreateChunk(element, runs)) {
+      runs.clear(); // Nobody else could see the new words, so they needed no compare-and-set.
       return;
     }
     if (runs.takeOut() > MANY) {

@@ -127,6 +127,17 @@ public final class ElementRuns {
     return run < count && from(run) <= element && element < to(run);
   }
 
+  /** Returns true if a run has, or once had, several readers. */
+  public boolean hadSeveralReaders() {
+    return readers != null;
+  }
+
+  /** Removes all runs. */
+  public void clear() {
+    count = 0;
+    readers = null;
+  }
+
   /** Sets the reads of a run: one, or several. */
   public void setRead(int run, long read, long[] several) {
     runs[run * FIELDS + 2] = read;

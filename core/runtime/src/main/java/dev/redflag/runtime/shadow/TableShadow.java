@@ -274,20 +274,24 @@ public final class TableShadow extends IdentityEntry {
   }
 
   /**
-   * Creates the chunk of a range of elements, and gives them the same words.
+   * Creates an element's chunk, with the words of its runs. None of them has several readers.
    *
    * @return false if the chunk exists already
    */
-  public boolean tryCreateChunk(int from, int to, long written, long read) {
-    if (words(from) != null || !hasRoom(from)) {
+  public boolean tryCreateChunk(int element, ElementRuns runs) {
+    if (words(element) != null || !hasRoom(element)) {
       return false;
     }
-    long[] words = (long[]) newChunk(chunkSize(from >>> CHUNK_BITS));
-    for (int i = from; i < to; i++) {
-      words[wordIndex(i)] = written;
-      words[wordIndex(i) + 1] = read;
+    long[] words = (long[]) newChunk(chunkSize(element >>> CHUNK_BITS));
+    for (int run = 0; run < runs.count(); run++) {
+      long written = runs.written(run);
+      long read = runs.read(run);
+      for (int i = wordIndex(runs.from(run)), last = wordIndex(runs.to(run) - 1); i <= last; i += 2) {
+        words[i] = written;
+        words[i + 1] = read;
+      }
     }
-    return publish(from >>> CHUNK_BITS, words) == words;
+    return publish(element >>> CHUNK_BITS, words) == words;
   }
 
   private int chunkSize(int number) {
