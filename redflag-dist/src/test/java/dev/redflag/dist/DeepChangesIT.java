@@ -106,7 +106,7 @@ class DeepChangesIT {
   }
 
   @Test
-  void theCountersOfTheJdkAreRestoredAndThoseOfLibrariesAreNamed() throws IOException {
+  void theCountersOfTheJdkAreRestoredAndThoseOfLibrariesStopTheRehearsal() throws IOException {
     SmallProject project = new SmallProject(tool, JUPITER);
     project.depend("com.google.guava:guava:33.4.8-jre");
     project.database("create table page (seen int); insert into page values (0)");
@@ -145,18 +145,21 @@ class DeepChangesIT {
             views.multimap();
             views.reads();
             Calls.log(views.adders.get(1) + " " + views.total + " " + views.byHour + " " + views.sum);
+            Calls.log(views.multiset + " " + views.cache.asMap() + " " + views.multimap);
           }
         }
         """);
 
     String log = project.run("check", "rows=true").passed();
 
-    assertThat(project.calls()).containsExactly("2 2 [2] 2.0");
+    assertThat(project.calls()).containsExactly("2 2 [2] 2.0", "[1] {1=1} {1=[1]}");
     assertThat(
-            Pattern.compile("Views\\.(\\w+) has changed an object")
+            Pattern.compile(
+                    "it changes an object that Redflag cannot restore \\([^)]*\\): Views\\.(\\w+)")
                 .matcher(log)
                 .results()
                 .map(match -> match.group(1)))
+        .as(log)
         .containsOnly("multiset", "view", "multimap");
   }
 }

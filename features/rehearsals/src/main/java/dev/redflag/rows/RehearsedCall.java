@@ -25,10 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One rehearsal of one call: what its executions need to know, and the races that it reports. */
@@ -61,8 +58,8 @@ final class RehearsedCall implements Execution.Subject {
     this.memory = new RehearsedMemory(setting.rounds.roles());
     this.group =
         new RehearsedThreads.Group(
-            setting.rounds.holdRaces(
-                () -> new Roots(call.sharedInstances(), List.of(), List.of())));
+            setting.rounds.holdRaces(() -> new Roots(call.sharedInstances(), List.of(), List.of())),
+            call.isInSetUp());
   }
 
   /**
@@ -72,7 +69,7 @@ final class RehearsedCall implements Execution.Subject {
    * @param changedHolders the objects and classes of the project whose fields it has changed
    * @param usedKeys the tables whose next keys it has used up
    * @param dependsOnCache whether a later execution has used what an earlier one kept in memory
-   * @param unrestored the kinds of objects that it has changed for good
+   * @param hasStaleCache whether the eviction of what it has cached has failed
    * @param damage what shows that it may not have been undone, as a clause
    */
   record Result(
@@ -82,7 +79,7 @@ final class RehearsedCall implements Execution.Subject {
       List<Object> changedHolders,
       List<String> usedKeys,
       boolean dependsOnCache,
-      Set<String> unrestored,
+      boolean hasStaleCache,
       @Nullable String damage) {}
 
   /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
@@ -92,7 +89,7 @@ final class RehearsedCall implements Execution.Subject {
     } catch (RuntimeException | LinkageError e) {
       String reason = "its preparation " + CallOutcome.of(e).text();
       return new Result(
-          Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), false, Set.of(), null);
+          Rehearsal.Extent.THREW, List.of(), reason, List.of(), List.of(), false, false, null);
     }
     Optional<ProgramState> before = Hidden.get(() -> Optional.of(call.state()), Optional.empty());
     Hidden.run(() -> memory.addRoot(call.target()));
@@ -112,10 +109,6 @@ final class RehearsedCall implements Execution.Subject {
       Hidden.run(memory::undoNumbers); // An update without a query may write a cached number.
     }
     Hidden.run(memory::undoCounters);
-    Set<String> unrestored = Hidden.get(memory::unrestored, new TreeSet<>());
-    if (loan.hasStaleCache()) {
-      unrestored.add("a cache");
-    }
     String stopReason = loan.stopReason();
     boolean usesSequences = setting.gate.hasUsedSequence();
     return new Result(
@@ -128,7 +121,7 @@ final class RehearsedCall implements Execution.Subject {
             .map(Map.Entry::getKey)
             .toList(),
         loan.dependsOnCache(),
-        unrestored,
+        loan.hasStaleCache(),
         loan.damage());
   }
 
@@ -168,12 +161,7 @@ final class RehearsedCall implements Execution.Subject {
   }
 
   private String scriptWithKey(Race race) {
-    String queries =
-        race.steps().stream()
-            .map(RowRace.Step::sql)
-            .filter(sql -> sql.regionMatches(true, 0, "select", 0, "select".length()))
-            .collect(Collectors.joining(" "));
-    return Objects.toString(setting.scripts.withKeyOf(race.table(), queries), "");
+    return Objects.toString(setting.scripts.withKeyAgainst(race.table(), race.newRows()), "");
   }
 
   @Override

@@ -38,8 +38,14 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
     /** A mocked method that the calls have used, and that may stand for a lock. */
     volatile @Nullable String mockedLock;
 
-    Group(HeldRaces races) {
+    /**
+     * Whether the test makes the call in a set-up, which stands for the start of the application.
+     */
+    final boolean isOfSetUp;
+
+    Group(HeldRaces races, boolean isOfSetUp) {
       this.races = races;
+      this.isOfSetUp = isOfSetUp;
     }
   }
 
@@ -144,7 +150,7 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
     Object used = Hidden.call(() -> changes.use(target, method, isTask));
     if (used == null) {
       throw new IllegalStateException(
-          "Redflag has stopped this rehearsal before it adds to a queue");
+          "Redflag has stopped this rehearsal before a change that it could not undo");
     }
     return used;
   }
@@ -194,7 +200,9 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
       return !rounds.roles().isMain(race.accessor()) || hasCopies(current) || hasCopies(earlier);
     }
     Group group = current.group.get();
-    return group == null || group.races.tryAdd(onOriginal(race, current), Parties.BOTH_TWINS);
+    return group == null
+        || group.isOfSetUp
+        || group.races.tryAdd(onOriginal(race, current), Parties.BOTH_TWINS);
   }
 
   /** An element of a copied collection lacks the edge from the thread that has added it. */

@@ -50,9 +50,6 @@ final class Rehearser implements RowEvents, Rehearsing {
   final Attempts attempts = new Attempts();
   private final Set<String> excluded = ConcurrentHashMap.newKeySet();
 
-  /** The methods that a warning has named for an object that they have changed. */
-  private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
-
   /** Held during a rehearsal. Callers have the hooks off, so that it orders no threads. */
   private final ReentrantLock turn = new ReentrantLock();
 
@@ -265,7 +262,8 @@ final class Rehearser implements RowEvents, Rehearsing {
           writers.name(method, result.reason());
         }
       }
-      case THREW, READ_ONLY -> writers.onIncomplete(method, result.reason());
+      case THREW -> writers.onThrew(method, result.reason());
+      case READ_ONLY -> writers.onIncomplete(method, result.reason());
     }
     if (result.dependsOnCache()) {
       RunNotices.add(
@@ -274,12 +272,12 @@ final class Rehearser implements RowEvents, Rehearsing {
                   + " and commit it. If that matters, exclude the test with not-repeated.")
               .formatted(method, chosen.test.name()));
     }
-    if (!result.unrestored().isEmpty() && unrestored.add(method)) {
+    if (result.hasStaleCache()) {
       RunNotices.add(
           Notice.Kind.WARNING,
-          ("the rehearsal of %s has changed an object that Redflag cannot restore (%s). The program may commit its values later."
+          ("a cache has refused to evict what the rehearsal of %s put into it. The program may commit those values later."
                   + " If that matters, exclude %s with not-repeated.")
-              .formatted(method, String.join(", ", result.unrestored()), chosen.test.name()));
+              .formatted(method, chosen.test.name()));
     }
     if (result.damage() != null) {
       hasDoneDamage = true;

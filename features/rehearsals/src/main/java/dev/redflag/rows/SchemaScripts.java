@@ -2,40 +2,87 @@ package dev.redflag.rows;
 
 import java.io.File;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The unique keys in the SQL scripts of a project. A schema that the tests generate from entities
- * may lack them, and then allows rows that production refuses. Safe for use by several threads.
+ * may lack them, and then allows rows that production refuses. The scripts are not parsed, so a key
+ * counts only if it is plain, and if no later statement could remove it. Safe for use by several
+ * threads.
  */
 final class SchemaScripts {
   private static final int MAX_DEPTH = 12;
   private static final int MAX_DIRECTORIES = 20_000;
   private static final long MAX_BYTES = 2 << 20;
 
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
   private static final Pattern SKIPPED =
       Pattern.compile("\\..*|target|build|node_modules|test|java");
+
+  /** The scripts of Flyway and other tools that undo a migration. */
+  private static final Pattern UNDO =
+      Pattern.compile("U\\d.*|(?i).*(\\bdown\\b|_down\\b|undo|rollback).*");
 
   private static final Pattern TABLE =
       Pattern.compile(
           "\\b(?:(?:create|alter) table(?: if(?: not)? exists)?|create unique (?:\\w+ )*?index [\\w. ]*? on)(?: only)? (?:\\w+\\.)*(\\w+)");
 
-  /** The columns of a constraint or an index, or else a column that is unique by itself. */
+  /**
+   * The name and the columns of a constraint or an index, or else a column that is unique by
+   * itself.
+   */
   private static final Pattern KEY =
       Pattern.compile(
-          "\\bunique\\b[\\w. ]*\\(([^)]*)|[(,] ?(?!constraint )(\\w+) \\w+(?: ?\\([\\d, ]*\\))?[\\w ]* unique\\b");
+          "(?:constraint (?<constraint>\\w+) )?\\bunique\\b(?: (?:key|index|clustered|nonclustered|concurrently|if not exists))*(?: (?!on )(?<index>\\w+))?[\\w. ]*\\((?<columns>[^)]*)"
+              + "|[(,] ?(?!constraint )(?<column>\\w+) \\w+(?![\\w ]* constraint )[\\w ]* unique\\b");
 
-  private record Key(Path script, String table, List<String> columns) {}
+  private static final Pattern REMOVAL =
+      Pattern.compile(
+          "\\b(drop(?! not null| default| foreign key| primary key)|rename|disable)\\b");
+  private static final Pattern REMOVAL_OF_TABLE =
+      Pattern.compile("\\b(drop|rename) table\\b|\\brename to\\b");
+
+  /** A unique key. Its name is null if the database chooses one. */
+  private record Key(Path script, String table, @Nullable String name, List<String> columns) {
+    boolean refuses(List<Map<String, String>> rows) {
+      List<List<String>> values =
+          rows.stream()
+              .filter(row -> row.keySet().containsAll(columns))
+              .map(row -> columns.stream().map(row::get).toList())
+              .toList();
+      return values.stream().distinct().count() < values.size();
+    }
+
+    /** Returns true if a statement that drops, renames or disables something may mean this key. */
+    boolean mayBeRemovedBy(String statement) {
+      List<String> words = List.of(statement.split("\\W+", -1));
+      if (name == null) {
+        // The name that a database chooses may be anything, and DROP INDEX needs no table.
+        return words.contains(table)
+            || (words.contains("index") && !words.contains("on") && !words.contains("table"));
+      }
+      return words.contains(name)
+          || (words.contains(table)
+              && (REMOVAL_OF_TABLE.matcher(statement).find()
+                  || !Collections.disjoint(words, columns)));
+    }
+  }
 
   private final Path module;
   private @Nullable List<Key> keys;
@@ -46,25 +93,43 @@ final class SchemaScripts {
     this.module = module.toAbsolutePath();
   }
 
-  /** Returns a script with a key of a table, of which queries name at least half of the columns. */
-  synchronized @Nullable Path withKeyOf(String table, String queries) {
+  /**
+   * Returns a script with a key that still exists, and that would refuse one of these rows of a
+   * table.
+   */
+  synchronized @Nullable Path withKeyAgainst(String table, List<Map<String, String>> rows) {
     List<Key> known = keys;
     Path root = root();
     if (known == null) {
       known = new ArrayList<>();
+      List<File> scripts = new ArrayList<>();
       if (isBuild(root)) {
-        addKeys(root.toFile(), 0, known);
+        addScripts(root.toFile(), 0, scripts);
+      }
+      scripts.sort(Comparator.comparing(SchemaScripts::orderOf));
+      for (File script : scripts) {
+        apply(script.toPath(), known);
       }
       keys = known;
     }
-    List<String> words = List.of(queries.toLowerCase(Locale.ROOT).split("\\W+", -1));
     return known.stream()
-        .filter(key -> key.table.equalsIgnoreCase(table))
-        .filter(
-            key -> 2 * key.columns.stream().filter(words::contains).count() >= key.columns.size())
+        .filter(key -> key.table.equalsIgnoreCase(table) && key.refuses(rows))
         .map(key -> root.relativize(key.script))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Orders migrations by the numbers in their names, after the scripts whose names have none. */
+  private static String orderOf(File script) {
+    String name =
+        script.getName().matches("(?i)(up|migration)\\.sql")
+            ? script.getParentFile().getName()
+            : script.getName();
+    return NUMBER
+        .matcher(name)
+        .results()
+        .map(number -> "%20s".formatted(new BigInteger(number.group())))
+        .collect(Collectors.joining());
   }
 
   private Path root() {
@@ -83,7 +148,7 @@ final class SchemaScripts {
         .anyMatch(name -> Files.isRegularFile(directory.resolve(name)));
   }
 
-  private void addKeys(File directory, int depth, List<Key> found) {
+  private void addScripts(File directory, int depth, List<File> found) {
     directories++;
     File[] files =
         (depth > MAX_DEPTH || directories > MAX_DIRECTORIES) ? null : directory.listFiles();
@@ -92,15 +157,19 @@ final class SchemaScripts {
     }
     Arrays.sort(files);
     for (File file : files) {
+      if (UNDO.matcher(file.getName()).matches()) {
+        continue;
+      }
       if (file.getName().endsWith(".sql") && file.isFile() && file.length() <= MAX_BYTES) {
-        addKeys(file.toPath(), found);
+        found.add(file);
       } else if (file.isDirectory() && !SKIPPED.matcher(file.getName()).matches()) {
-        addKeys(file, depth + 1, found);
+        addScripts(file, depth + 1, found);
       }
     }
   }
 
-  private static void addKeys(Path script, List<Key> found) {
+  /** Adds the keys that a script declares, and removes those that it may remove. */
+  private static void apply(Path script, List<Key> found) {
     String text;
     try {
       text = Files.readString(script, StandardCharsets.ISO_8859_1);
@@ -110,19 +179,24 @@ final class SchemaScripts {
     String bare =
         text.toLowerCase(Locale.ROOT)
             .replaceAll("(?s)--[^\\n]*|/\\*.*?\\*/|'[^']*'|[`\"\\[\\]]", "")
-            .replaceAll("\\s+", " ");
+            .replaceAll("\\s+", " ")
+            .replaceAll(" ?\\([\\d, ]+\\)", "");
     for (String statement : bare.split(";", -1)) {
+      if (REMOVAL.matcher(statement).find()) {
+        found.removeIf(key -> key.mayBeRemovedBy(statement));
+      }
       Matcher table = TABLE.matcher(statement);
-      if (table.find()) {
-        KEY.matcher(statement)
-            .results()
-            .map(key -> key.group(1) == null ? key.group(2) : key.group(1))
-            .map(
-                list ->
-                    Stream.of(list.split(",", -1))
-                        .map(each -> each.strip().split("\\W", 2)[0])
-                        .toList())
-            .forEach(columns -> found.add(new Key(script, table.group(1), columns)));
+      // A partial index refuses only some rows.
+      if (table.find() && !statement.matches(".*\\) ?where\\b.*")) {
+        Matcher key = KEY.matcher(statement.replaceAll("\\bdrop unique\\b", "drop"));
+        while (key.find()) {
+          String name =
+              key.group("constraint") == null ? key.group("index") : key.group("constraint");
+          String list = Objects.requireNonNullElse(key.group("columns"), key.group("column"));
+          List<String> columns =
+              Stream.of(list.split(",", -1)).map(each -> each.strip().split("\\W", 2)[0]).toList();
+          found.add(new Key(script, table.group(1), name, columns));
+        }
       }
     }
   }

@@ -42,8 +42,11 @@ final class UncomparedWriters {
 
   private final Set<String> written = ConcurrentHashMap.newKeySet();
 
-  /** A filter may commit a session, and so write what the thread's latest handler has changed. */
-  private final ThreadLocal<String> latestHandler = ThreadLocal.withInitial(() -> "");
+  /**
+   * A filter or a test may commit a session, and so write what the thread's latest call has
+   * changed.
+   */
+  private final ThreadLocal<String> awaitingCommit = ThreadLocal.withInitial(() -> "");
 
   UncomparedWriters(CodeRoles roles, RehearsalLog log, TestFailures tests) {
     this.roles = roles;
@@ -54,7 +57,7 @@ final class UncomparedWriters {
   /** Notes a call that a test or a request is about to make. */
   void onCall(ServiceCall call) {
     call.frameNames().forEach(frame -> names.put(frame, call.name()));
-    latestHandler.set(call.isHandler() ? call.name() : "");
+    awaitingCommit.set(call.isHandler() ? call.name() : "");
   }
 
   /** Notes why a call is not rehearsed, as a clause, in case it writes. */
@@ -68,6 +71,15 @@ final class UncomparedWriters {
   void onIncomplete(String method, String reason) {
     tried.add(method);
     reasons.put(method, reason);
+  }
+
+  /**
+   * Notes that a rehearsed call has thrown, perhaps for want of the transaction that its caller
+   * commits.
+   */
+  void onThrew(String method, String reason) {
+    onIncomplete(method, reason);
+    awaitingCommit.set(method);
   }
 
   /** Names a method that was not compared, whether or not the test's own call writes. */
@@ -104,7 +116,7 @@ final class UncomparedWriters {
         entry.isInCommit()
             && !names.containsValue(name)
             && (name.isEmpty() || AROUND_HANDLER.matcher(name).find());
-    return (commitsForHandler && !latestHandler.get().isEmpty()) ? latestHandler.get() : name;
+    return (commitsForHandler && !awaitingCommit.get().isEmpty()) ? awaitingCommit.get() : name;
   }
 
   private @Nullable String nameOf(Class<?> declaring, String method) {

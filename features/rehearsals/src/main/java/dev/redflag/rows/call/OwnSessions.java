@@ -2,10 +2,13 @@ package dev.redflag.rows.call;
 
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.rows.jdbc.CallOutcome;
+import dev.redflag.twins.shared.Hidden;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,8 +88,15 @@ final class OwnSessions {
         .forEach(session -> Reflective.call(Reflective.get(session, "getTransaction"), method));
   }
 
+  /** Includes the sessions that the call has opened for its thread, and left to its caller. */
   private Stream<Object> openSessions() {
-    return replacements.values().stream()
-        .filter(session -> Reflective.get(session, "isOpen").equals(true));
+    Set<Object> sessions = Collections.newSetFromMap(new IdentityHashMap<>());
+    sessions.addAll(replacements.values());
+    Hidden.run(
+        () ->
+            ThreadLocals.ofCurrentThread().values().stream()
+                .filter(OwnSessions::isSession)
+                .forEach(sessions::add));
+    return sessions.stream().filter(session -> Reflective.get(session, "isOpen").equals(true));
   }
 }

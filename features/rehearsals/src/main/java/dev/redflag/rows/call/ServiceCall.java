@@ -59,6 +59,7 @@ public final class ServiceCall {
   private final SpringTransactions spring = SpringTransactions.ofCurrentThread();
   private @Nullable DatabaseReach reach;
   private OwnSessions sessions = new OwnSessions();
+  private boolean isInSetUp;
 
   private ServiceCall(
       CodeRoles roles,
@@ -282,12 +283,18 @@ public final class ServiceCall {
     try {
       ArgumentCopies copies = new ArgumentCopies(roles);
       arguments.forEach(copies::of);
-      ThreadContext.capture(threadLocalOwners, copies);
+      ThreadContext.capture(threadLocalOwners, holders(), copies);
       sessions = copies.sessions;
+      isInSetUp = entry == Entry.TEST && SetUps.isRunning(roles);
       return null;
     } catch (ArgumentCopies.NotRepeatable e) {
       return e.getMessage();
     }
+  }
+
+  /** Returns true if a set-up or a tear-down makes the call. Ask for an {@link #obstacle} first. */
+  public boolean isInSetUp() {
+    return isInSetUp;
   }
 
   private boolean isBuiltByHand() {
@@ -306,6 +313,9 @@ public final class ServiceCall {
     boolean lacksTransaction = transactional != null && isBuiltByHand() && !getsTransactionOfTest();
     if (lacksTransaction || reach().bypassesTransaction) {
       return "the test builds a service by hand, so its @Transactional has no effect";
+    } else if (isInSetUp && (sharedInstances().isEmpty() || arguments.isEmpty())) {
+      // A set-up also creates its data through services, but passes that data to them.
+      return "a set-up calls it, and the application may call it only once, at its start";
     }
     return Stream.of(method.getAnnotations())
         .map(annotation -> annotation.annotationType().getSimpleName())
@@ -340,7 +350,7 @@ public final class ServiceCall {
   public Supplier<CallOutcome> repetition(Collection<String> threadLocalOwners) {
     ArgumentCopies copies = new ArgumentCopies(roles);
     @Nullable Object[] own = arguments.stream().map(copies::of).toArray();
-    ThreadContext context = ThreadContext.capture(threadLocalOwners, copies);
+    ThreadContext context = ThreadContext.capture(threadLocalOwners, holders(), copies);
     boolean isInView = entry == Entry.SPRING_MVC && spring.opensSessionInView();
     ArcRequest request = ArcRequest.ofCurrentThread();
     boolean joinsJta = Narayana.isActive();

@@ -1,17 +1,19 @@
 package dev.redflag.rows.call;
 
 import dev.redflag.agent.mode.libraries.LibraryField;
-import dev.redflag.agent.tests.Reflective;
 import dev.redflag.twins.shared.LibraryObjects;
+import dev.redflag.twins.shared.ObjectFields;
 import dev.redflag.twins.shared.SpringBindings;
 import dev.redflag.twins.shared.ThreadMocks;
-import java.lang.ref.Reference;
 import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.security.auth.Subject;
@@ -45,13 +47,32 @@ record ThreadContext(
    * Copies the context of the current thread. The hooks are off.
    *
    * @param ofProject the project's classes that may have a static thread-local variable
+   * @param holders the project's objects that the call reaches, whose fields may be such variables
    */
-  static ThreadContext capture(Collection<String> ofProject, ArgumentCopies copies) {
+  static ThreadContext capture(
+      Collection<String> ofProject, List<Object> holders, ArgumentCopies copies) {
     Map<ThreadLocal<Object>, @Nullable Object> values = new HashMap<>();
     Stream.concat(HOLDERS.stream(), ofProject.stream())
         .flatMap(holder -> LibraryObjects.threadLocalsOf(holder).entrySet().stream())
         .filter(bound -> !isUnusable(bound.getValue()))
         .forEach(bound -> values.put(bound.getKey(), copies.ofThreadLocal(bound.getValue())));
+    Set<Object> inFields = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Object holder : holders) {
+      if (!(holder instanceof Class)) {
+        ObjectFields.referencesOf(holder.getClass())
+            .forEach(field -> inFields.add(ObjectFields.get(holder, field)));
+      }
+    }
+    ThreadLocals.ofCurrentThread()
+        .forEach(
+            (local, value) -> {
+              if (Proxies.isA(value, "org.glassfish.jersey.process.internal.RequestContext")) {
+                values.put(local, value);
+              } else if (!isUnusable(value)
+                  && (inFields.contains(local) || OwnSessions.isSession(value))) {
+                values.put(local, copies.ofThreadLocal(value));
+              }
+            });
     addRequestScopes(values);
     return new ThreadContext(
         values, ThreadMocks.ofCurrentThread().unobservedSnapshot(), currentSubject());
@@ -78,18 +99,6 @@ record ThreadContext(
         if (LibraryField.REQUEST_STACK.of(constant) instanceof ThreadLocal<?> local
             && local.get() instanceof List<?> stack) {
           values.put((ThreadLocal<Object>) local, new ArrayList<>(stack));
-        }
-      }
-    }
-    // Jersey's variable is in no static field.
-    Object locals = Reflective.field(Thread.currentThread(), "threadLocals");
-    if (locals != null && Reflective.field(locals, "table") instanceof Object[] table) {
-      for (Object slot : table) {
-        if (slot instanceof Reference<?> entry && entry.get() instanceof ThreadLocal<?> local) {
-          Object value = local.get();
-          if (Proxies.isA(value, "org.glassfish.jersey.process.internal.RequestContext")) {
-            values.put((ThreadLocal<Object>) local, value);
-          }
         }
       }
     }

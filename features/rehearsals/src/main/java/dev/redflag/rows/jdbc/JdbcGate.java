@@ -1,5 +1,7 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.agent.lifecycle.Debugger;
+import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.twins.shared.Hidden;
 import java.lang.reflect.Method;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +56,18 @@ public final class JdbcGate {
   private static final Pattern CONNECTION_CHECK =
       Sql.keywords(
           "\\s*(/\\* ping \\*/\\s*)?((select|values)\\s+1(\\s+from\\s+dual)?|(set|show)\\s[^;(]*)?[\\s;]*");
+
+  /**
+   * The threads of database servers. They execute through JDBC what has passed the gate as a
+   * client's call.
+   */
+  private static final Prefixes SERVER_THREADS =
+      Prefixes.of("DRDAConnThread", "H2 TCP Server", "H2 PG Server", "HSQLDB Connection");
+
+  /**
+   * How long a thread is held back before the rehearsal is stopped, and then until it is let go.
+   */
+  private static final long MAX_HOLD_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final DatabaseHosts hosts;
   private final Rehearsers rehearsers;
@@ -153,7 +168,8 @@ public final class JdbcGate {
     return Hidden.call(
         () -> {
           Caller caller = Caller.current();
-          if (direct.contains(Thread.currentThread())) {
+          if (direct.contains(Thread.currentThread())
+              || SERVER_THREADS.match(Thread.currentThread().getName())) {
             return RowHook.PROCEED;
           } else if (caller == null) {
             observe(receiver, nameOf(signature), arguments);
@@ -259,7 +275,7 @@ public final class JdbcGate {
       runningWrites.add(method); // A rehearsal that starts now sees this, or is seen below.
     }
     for (Loan loan = current;
-        loan != null && (mayChange || isLent(loan, receiver));
+        loan != null && ((mayChange && !loan.isStuck) || isLent(loan, receiver));
         loan = current) {
       runningWrites.remove();
       if (rehearsers.includeCurrentThread() && method.matches("prepare.*|createStatement")) {
@@ -311,14 +327,26 @@ public final class JdbcGate {
     return connection instanceof Connection real && loan.uses(real);
   }
 
+  /**
+   * Waits for the end of a rehearsal, which may in turn wait for this thread if it serves a
+   * database. So a long wait stops the rehearsal, and a second one marks it as stuck.
+   */
   private synchronized void awaitEnd(Loan loan) {
+    boolean isAgain = loan.stopReason() != null;
     boolean wasInterrupted = false;
-    while (loan.equals(current)) {
+    long deadline = System.nanoTime() + MAX_HOLD_NANOS;
+    for (long left = MAX_HOLD_NANOS;
+        loan.equals(current) && left > 0;
+        left = deadline - System.nanoTime()) {
       try {
-        wait();
+        TimeUnit.NANOSECONDS.timedWait(this, left);
       } catch (InterruptedException e) {
         wasInterrupted = true;
       }
+    }
+    if (loan.equals(current) && !Debugger.isPresent()) {
+      loan.isStuck = loan.isStuck || isAgain;
+      loan.stop("another thread's use of the database was held back too long");
     }
     if (wasInterrupted) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.runtime.thread.Prefixes;
@@ -9,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,9 +86,16 @@ final class JtaGate {
       return isUnknown(manager);
     }
     Object transaction = Narayana.transaction();
-    return (transaction != null && Narayana.resourcesOf(transaction) > (hasConnection ? 1 : 0))
-        ? SECOND_RESOURCE
-        : null;
+    return transaction == null ? null : obstacleIn(transaction, hasConnection);
+  }
+
+  /** Returns why a transaction of Narayana allows no rehearsal, as a clause, or null. */
+  static @Nullable String obstacleIn(Object transaction, boolean hasConnection) {
+    OptionalInt resources = Narayana.resourcesOf(transaction);
+    if (resources.isEmpty()) {
+      return Library.NARAYANA.unsupported();
+    }
+    return resources.getAsInt() > (hasConnection ? 1 : 0) ? SECOND_RESOURCE : null;
   }
 
   /** Returns true for a pool of Agroal that enlists its connections. */

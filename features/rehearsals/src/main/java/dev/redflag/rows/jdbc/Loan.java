@@ -36,6 +36,12 @@ public final class Loan {
   /** Whether another thread waits for the end of the rehearsal, to use the database. */
   volatile boolean hasHeldThread;
 
+  /**
+   * Whether it has not ended long after it was stopped, so that it must hold back no other
+   * connection.
+   */
+  volatile boolean isStuck;
+
   volatile boolean hasUsedSequence;
   volatile boolean dependsOnCache;
   volatile boolean hasStaleCache;

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +42,19 @@ public final class Narayana {
     return transaction() != null;
   }
 
-  /** Returns the number of resources that a transaction has enlisted. */
-  static int resourcesOf(Object transaction) {
-    return LibraryField.ENLISTED_RESOURCES.of(transaction) instanceof Map<?, ?> map
-        ? map.size()
-        : 0;
+  /**
+   * Returns the number of resources that a transaction has enlisted, unless its release hides them.
+   */
+  static OptionalInt resourcesOf(Object transaction) {
+    Object resources = LibraryField.ENLISTED_RESOURCES.of(transaction);
+    if (resources instanceof Map<?, ?> map) {
+      return OptionalInt.of(map.size());
+    }
+    // The field is null until the first resource is enlisted.
+    return (resources == null
+            && !LibraryField.ENLISTED_RESOURCES.isMissingIn(transaction.getClass()))
+        ? OptionalInt.of(0)
+        : OptionalInt.empty();
   }
 
   /**

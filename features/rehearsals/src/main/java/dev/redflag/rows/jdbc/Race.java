@@ -3,11 +3,13 @@ package dev.redflag.rows.jdbc;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One cause for which overlapping calls differ from calls in turn.
  *
+ * @param newRows the rows that the overlapping calls leave in the table, without their null values
  * @param doubt why it is only suspected, as a clause; null if the database allows the execution
  * @param isBeforeCommit whether a lock of the program was released before the commit
  */
@@ -16,6 +18,7 @@ public record Race(
     RowPattern pattern,
     String difference,
     List<RowRace.Step> steps,
+    List<Map<String, String>> newRows,
     RowRace.Cause cause,
     @Nullable String doubt,
     boolean isBeforeCommit) {

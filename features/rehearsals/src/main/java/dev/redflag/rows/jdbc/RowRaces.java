@@ -149,6 +149,7 @@ record RowRaces(Execution overlap, Execution again, Execution serial, boolean sh
                 ? ""
                 : " In turn, the second call " + second.text() + "."),
         stepsOf(cause.table()),
+        newRowsOf(cause.table()),
         new RowRace.Cause(
             consequences.stream().map(one -> one.table().name()).toList(),
             idTable.name(),
@@ -156,6 +157,13 @@ record RowRaces(Execution overlap, Execution again, Execution serial, boolean sh
             fixOf(cause)),
         cause.doubt == null ? overlap.evidence.doubt() : cause.doubt,
         overlap.hasReadBeforeCommit);
+  }
+
+  private List<Map<String, String>> newRowsOf(Table table) {
+    TableImage image = table.image();
+    return overlap.afterBoth.getOrDefault(table, image.unchanged).added().stream()
+        .map(image::byColumn)
+        .toList();
   }
 
   private String fixOf(Rated cause) {

@@ -176,6 +176,16 @@ final class TableImage {
     }
   }
 
+  /** Returns a row's values by the names of their columns, without those that are null. */
+  Map<String, String> byColumn(List<String> row) {
+    Map<String, String> values = new TreeMap<>();
+    for (int i = 0; i < row.size(); i++) {
+      values.put(columns.get(i).name(), row.get(i));
+    }
+    values.values().removeAll(Set.of("null", "bytes #0"));
+    return values;
+  }
+
   private static String valueOf(ResultSet result, int index, Column column) throws SQLException {
     if (column.isBinary()) {
       return "bytes #" + Integer.toHexString(Arrays.hashCode(result.getBytes(index)));

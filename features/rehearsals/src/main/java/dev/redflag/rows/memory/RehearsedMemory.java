@@ -11,7 +11,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -104,11 +103,6 @@ public final class RehearsedMemory {
     counters.restore(field -> true);
   }
 
-  /** Returns the classes of the libraries' objects that calls have changed for good. */
-  public Set<String> unrestored() {
-    return libraries.changed();
-  }
-
   /** Undoes the stores of all executions. The hooks are off. */
   public void undoStores() {
     allStores.restore(field -> true);
@@ -168,10 +162,9 @@ public final class RehearsedMemory {
      */
     public @Nullable Object use(Object target, String method, boolean isTask) {
       if (method.startsWith(OF_LIBRARY) || !old.contains(target)) {
-        if (!originals.containsKey(target) && !isOfProject(target)) {
-          libraries.onCall(target, method.replace(OF_LIBRARY, ""), old.isOfLibrary(target));
-        }
-        return target;
+        return (originals.containsKey(target) || isOfProject(target))
+            ? target
+            : useWithoutCopy(target, method.replace(OF_LIBRARY, ""), old.isOfLibrary(target));
       } else if (CounterCopy.supports(target)) {
         return JdbcGate.isInOneTimeCode()
             ? target
@@ -197,9 +190,25 @@ public final class RehearsedMemory {
         stop.accept("it adds to a queue of a library, whose consumer could commit that work");
         return null;
       } else if (copy == null && !isOfProject(target)) {
-        libraries.onCall(target, method, true);
+        return useWithoutCopy(target, method, true);
       }
       return copy == null ? target : copy.value;
+    }
+
+    /**
+     * Returns the target, or stops the rehearsal and returns null if the method may change it for
+     * good.
+     */
+    private @Nullable Object useWithoutCopy(Object target, String method, boolean isOld) {
+      if (isOld) {
+        libraries.onUseOfOld(target);
+      }
+      if (roles.isMockOrTest(target.getClass()) || !libraries.mayChange(target, method, isOld)) {
+        return target;
+      }
+      stop.accept(
+          "it changes an object that Redflag cannot restore (" + target.getClass().getName() + ")");
+      return null;
     }
 
     private Object copyOfCounter(Object counter) {
@@ -238,7 +247,7 @@ public final class RehearsedMemory {
     public void onCaching(Object cache, Object key) {
       caches.add(cache, key);
       if (old.isOfLibrary(cache)) {
-        libraries.onCall(cache, "get", true);
+        libraries.onUseOfOld(cache);
       }
     }
 

@@ -131,7 +131,7 @@ public enum LibraryField {
   }
 
   /** Returns true if a class is one of the owners, or extends one, and yet lacks the field. */
-  private boolean isMissingIn(Class<?> holder) {
+  public boolean isMissingIn(Class<?> holder) {
     boolean isOwner = false;
     for (Class<?> type = holder; type != null; type = type.getSuperclass()) {
       isOwner |= owners.contains(type.getName().substring(type.getName().lastIndexOf('.') + 1));
