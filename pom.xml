@@ -91,6 +91,7 @@
     <htmlunit.version>4.10.0</htmlunit.version>
     <json-schema-validator.version>1.5.6</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <gson.version>2.15.0</gson.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -162,6 +163,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -545,6 +551,7 @@
                     <includes>
                       <include>dev.redflag:*</include>
                       <include>com.google.code.gson:gson</include>
+                      <include>commons-io:commons-io</include>
                       <include>org.ow2.asm:*</include>
                     </includes>
                   </artifactSet>
@@ -553,6 +560,7 @@
                       <artifact>*:*</artifact>
                       <excludes>
                         <exclude>META-INF/MANIFEST.MF</exclude>
+                        <exclude>META-INF/*.txt</exclude>
                         <exclude>META-INF/jpms.args</exclude>
                         <exclude>module-info.class</exclude>
                         <exclude>META-INF/proguard/**</exclude>
@@ -563,6 +571,10 @@
                     </filter>
                   </filters>
                   <relocations>
+                    <relocation>
+                      <pattern>org.apache.commons.io</pattern>
+                      <shadedPattern>dev.redflag.shaded.io</shadedPattern>
+                    </relocation>
                     <relocation>
                       <pattern>com.google.gson</pattern>
                       <shadedPattern>dev.redflag.shaded.gson</shadedPattern>

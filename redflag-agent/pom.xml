@@ -155,6 +155,10 @@
               </transformers>
               <relocations>
                 <relocation>
+                  <pattern>org.apache.commons.io</pattern>
+                  <shadedPattern>dev.redflag.shaded.io</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.objectweb.asm</pattern>
                   <shadedPattern>dev.redflag.shaded.asm</shadedPattern>
                 </relocation>

@@ -13,6 +13,13 @@
   <artifactId>redflag-text</artifactId>
   <description>Reads text files as people save them, and matches name patterns.</description>
 
+  <dependencies>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>

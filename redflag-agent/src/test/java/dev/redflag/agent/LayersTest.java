@@ -71,13 +71,14 @@ class LayersTest {
                   "jdk.internal.vm.annotation.."));
 
   @ArchTest
-  static final ArchRule theTextReaderStandsOnTheJdkAlone =
+  static final ArchRule theTextReaderStandsOnTheJdkAndCommonsIo =
       classes()
           .that()
           .resideInAPackage("dev.redflag.text..")
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage("dev.redflag.text..", "java..", "org.jspecify..");
+          .resideInAnyPackage(
+              "dev.redflag.text..", "java..", "org.jspecify..", "org.apache.commons.io..");
 
   /** One class for each of the ways to weave, of which a JVM sees one. */
   @ArchTest

@@ -6,10 +6,8 @@ package dev.redflag.text;
  * @param file the name of the file in messages
  * @param number the line number, counted from 1
  * @param raw the text without its line ending
- * @param firstGuess the index in {@code raw} of the first character that was not validly encoded,
- *     or {@link Integer#MAX_VALUE} if there is none
  */
-public record Line(String file, long number, String raw, int firstGuess) {
+public record Line(String file, long number, String raw) {
   /** Returns {@code file:line}. */
   public String place() {
     return file + ":" + number;
@@ -23,12 +21,13 @@ public record Line(String file, long number, String raw, int firstGuess) {
   /**
    * Returns the text before index {@code end}, which the caller is going to interpret.
    *
-   * @throws TextException if that part was not validly encoded, so that its meaning is a guess
+   * @throws TextException if that part was not validly encoded
    */
   public String before(int end) throws TextException {
-    if (firstGuess < end) {
+    int invalid = raw.indexOf('\uFFFD');
+    if (invalid >= 0 && invalid < end) {
       throw error(
-          "the byte in column " + (firstGuess + 1) + " is not valid UTF-8; save the file as UTF-8");
+          "the byte in column " + (invalid + 1) + " is not valid UTF-8; save the file as UTF-8");
     }
     return raw.substring(0, end);
   }

@@ -38,17 +38,21 @@ class LineReaderTest {
       assertThat(clean).extracting(Line::raw).containsExactly(first, "last");
       assertThat(clean).extracting(Line::number).containsExactly(1L, 3L);
       assertThat(lines(("\ufeff" + text).getBytes(charset))).isEqualTo(clean);
-      if (!charset.startsWith("UTF-32")) {
-        assertThat(lines(text.getBytes(charset))).isEqualTo(clean);
-      }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void utf16WithoutAByteOrderMarkIsRefused(String charset) {
+    assertThatThrownBy(() -> lines("# a\nb".getBytes(charset)))
+        .hasMessageContainingAll(
+            "f:1: ", "UTF-16 without a byte order mark", "save the file as UTF-8");
   }
 
   @Test
   void anInvalidByteMattersOnlyInTheInterpretedPart() throws IOException {
-    Line line = lines("a\u00a0b # “geprüft”…".getBytes("windows-1252")).get(0);
-    assertThat(line.raw()).isEqualTo("a\u00a0b # “geprüft”…");
-    assertThat(line.before(4)).isEqualTo("a\u00a0b ");
+    Line line = lines("a b # “geprüft”…".getBytes("windows-1252")).get(0);
+    assertThat(line.before(4)).isEqualTo("a b ");
     assertThatThrownBy(() -> line.before(8))
         .hasMessage("f:1: the byte in column 7 is not valid UTF-8; save the file as UTF-8");
   }

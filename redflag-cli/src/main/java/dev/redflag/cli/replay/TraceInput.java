@@ -80,6 +80,8 @@ final class TraceInput {
         }
       }
       return true;
+    } catch (TextException e) {
+      return false;
     }
   }
 

@@ -45,7 +45,7 @@ class TypedFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void encodingAndWhiteSpaceDoNotMatter(String charset) throws Exception {
     assertThat(options(untidy("# geprüft\n" + OPTIONS), charset))
         .isEqualTo(options(OPTIONS, "UTF-8"));
@@ -61,6 +61,15 @@ class TypedFilesTest {
       })
   void optionsMayBeSpeltInManyWays(String text) throws Exception {
     assertThat(options(text, "UTF-8")).isEqualTo(options(OPTIONS, "UTF-8"));
+  }
+
+  @Test
+  void windows1252MattersOnlyOutsideComments() throws Exception {
+    assertThat(options("# geprüft\n" + OPTIONS, "windows-1252"))
+        .isEqualTo(options(OPTIONS, "UTF-8"));
+    assertThat(rules("# geprüft\n" + RULES, "windows-1252")).isEqualTo(rules(RULES, "UTF-8"));
+    assertThatThrownBy(() -> options(untidy(OPTIONS), "windows-1252"))
+        .hasMessageContaining("save the file as UTF-8");
   }
 
   @Test

@@ -67,6 +67,7 @@ public final class Baseline {
     Charset charset;
     try (LineReader in = LineReader.open(file, SizeLimit.SETTINGS)) {
       charset = in.charset();
+      in.nextNonBlank(); // This refuses a file whose encoding is unknown.
     }
     String existing = new String(bytes, charset);
     String added = extend(existing, results).substring(existing.length());

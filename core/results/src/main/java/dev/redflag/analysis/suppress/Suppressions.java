@@ -11,6 +11,7 @@ import dev.redflag.text.SizeLimit;
 import dev.redflag.text.TextException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -145,7 +146,8 @@ public final class Suppressions {
 
   private static List<Suppression> shipped() {
     try (InputStream in = Suppressions.class.getResourceAsStream(SHIPPED)) {
-      return SuppressionFile.parse(LineReader.of("shipped", in, SizeLimit.SETTINGS), false);
+      return SuppressionFile.parse(
+          LineReader.of("shipped", new String(in.readAllBytes(), StandardCharsets.UTF_8)), false);
     } catch (IOException e) {
       throw new IllegalStateException("cannot read the built-in suppressions", e);
     }

@@ -1,5 +1,6 @@
 package dev.redflag.report.html;
 
+import dev.redflag.text.Markup;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,17 +56,7 @@ final class Html {
 
   /** Writes a text, also as the value of an attribute in double quotes. */
   Html text(String plain) throws IOException {
-    for (int i = 0; i < plain.length(); i++) {
-      char c = plain.charAt(i);
-      switch (c) {
-        case '<' -> out.write("&lt;");
-        case '>' -> out.write("&gt;");
-        case '&' -> out.write("&amp;");
-        case '"' -> out.write("&quot;");
-        default -> out.write(c);
-      }
-    }
-    return this;
+    return markup(Markup.escape(plain));
   }
 
   /** Writes an element on a line of its own. */

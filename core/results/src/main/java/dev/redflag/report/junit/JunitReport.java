@@ -8,11 +8,13 @@ import dev.redflag.analysis.run.Verdict;
 import dev.redflag.report.text.Description;
 import dev.redflag.report.text.ResultText;
 import dev.redflag.report.text.RunText;
+import dev.redflag.text.Markup;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,6 +25,9 @@ import org.jspecify.annotations.NullMarked;
 public final class JunitReport {
   /** Well below GitLab's limit of 30 MB, and below the 10 MB of common XML parsers. */
   private static final int MAX_BYTES = 9_500_000;
+
+  private static final Pattern NOT_XML =
+      Pattern.compile("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]");
 
   private final StringBuilder cases = new StringBuilder();
   private long bytes;
@@ -116,24 +121,6 @@ public final class JunitReport {
 
   /** Escapes a text for an attribute or an element. What XML 1.0 cannot hold becomes "?". */
   private static String escaped(String plain) {
-    StringBuilder out = new StringBuilder(plain.length() + 16);
-    plain
-        .codePoints()
-        .forEach(
-            c -> {
-              switch (c) {
-                case '<' -> out.append("&lt;");
-                case '>' -> out.append("&gt;");
-                case '&' -> out.append("&amp;");
-                case '"' -> out.append("&quot;");
-                case '\n', '\t' -> out.appendCodePoint(c);
-                default -> out.appendCodePoint(isAllowed(c) ? c : '?');
-              }
-            });
-    return out.toString();
-  }
-
-  private static boolean isAllowed(int c) {
-    return (c >= ' ' && c < 0xD800) || (c >= 0xE000 && c < 0xFFFE) || c > 0xFFFF;
+    return Markup.escape(NOT_XML.matcher(plain).replaceAll("?"));
   }
 }

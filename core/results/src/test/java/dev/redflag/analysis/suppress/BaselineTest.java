@@ -4,11 +4,13 @@ import static dev.redflag.analysis.Races.inJar;
 import static dev.redflag.analysis.Races.onField;
 import static dev.redflag.analysis.Races.onObject;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.analysis.Races;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,13 +84,22 @@ class BaselineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"UTF-8", "windows-1252", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
+  @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
   void aFileIsExtendedInItsEncoding(String encoding, @TempDir Path directory) throws IOException {
     String existing = "# caf\u00e9\r\nField a.Old.x";
     Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
     Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")));
     assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
+  }
+
+  @Test
+  void aFileOfUnknownEncodingIsLeftAlone() throws IOException {
+    byte[] existing = "Field a.Old.x".getBytes(StandardCharsets.UTF_16LE);
+    Path file = Files.write(directory.resolve("known.txt"), existing);
+    assertThatThrownBy(
+            () -> Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put"))))
+        .hasMessageContaining("save the file as UTF-8");
+    assertThat(file).hasBinaryContent(existing);
   }
 
   @Test

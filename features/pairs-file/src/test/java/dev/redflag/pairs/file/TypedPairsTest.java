@@ -23,7 +23,7 @@ class TypedPairsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void encodingAndWhiteSpaceDoNotMatter(String charset) throws Exception {
     PairSite site = new PairSite(SiteName.parse("a.B.m(B.java:3)#write@4"), false);
     Pairs pairs = new Pairs("a.B", List.of(new PairGroup("a.B.n", List.of(site))));

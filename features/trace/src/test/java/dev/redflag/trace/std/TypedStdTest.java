@@ -27,7 +27,7 @@ class TypedStdTest {
         " T0 | BEGIN() | 1\u00a0\r\n\tT0|W( V )|2\t\r\nT0|End|1 "
       })
   void readsLikeACleanFile(String text, @TempDir Path directory) throws IOException {
-    for (String charset : List.of("UTF-8", "UTF-16", "UTF-16LE")) {
+    for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM")) {
       Trace trace = StdReader.read(Files.write(directory.resolve("t"), text.getBytes(charset)));
       assertThat(StdWriter.write(trace, Encoding.EXACT)).isEqualTo(CLEAN);
     }
