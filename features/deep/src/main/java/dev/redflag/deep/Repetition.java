@@ -5,6 +5,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.file.Directories;
+import dev.redflag.analysis.file.ProcessTree;
 import dev.redflag.deep.agent.BuildReports;
 import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestLog;
@@ -207,8 +208,8 @@ final class Repetition implements AutoCloseable {
       started.waitFor(end + END_MILLIS - System.currentTimeMillis(), TimeUnit.MILLISECONDS);
     } finally {
       if (started.isAlive()) {
-        started.descendants().forEach(ProcessHandle::destroyForcibly);
-        started.destroyForcibly().waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
+        ProcessTree.kill(started.toHandle());
+        started.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
       }
       BuildReports.restore(session.path());
     }

@@ -2,6 +2,7 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.Option;
+import dev.redflag.analysis.file.ProcessTree;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.cli.status.CommandException;
@@ -103,13 +104,13 @@ public record SteeredRun(
       }
       Path output = session.path().resolve("output.log");
       Process process = start(command, session.path(), output);
-      Thread killer = new Thread(() -> kill(process), "redflag-confirm-cleanup");
+      Thread killer = new Thread(() -> kill(process.toHandle()), "redflag-confirm-cleanup");
       Runtime.getRuntime().addShutdownHook(killer);
       boolean ended;
       try {
         ended = await(process, session, limit);
       } finally {
-        kill(process);
+        kill(process.toHandle());
         Runtime.getRuntime().removeShutdownHook(killer);
       }
       BuildToolRun.stopDaemons(session.path());
@@ -179,14 +180,8 @@ public record SteeredRun(
     return outcome.runs().stream().flatMap(run -> run.findings().stream()).toList();
   }
 
-  private static void kill(Process process) {
-    List<ProcessHandle> descendants = process.descendants().toList();
-    kill(process.toHandle());
-    descendants.forEach(SteeredRun::kill);
-  }
-
-  private static void kill(ProcessHandle process) {
-    if (process.destroyForcibly()) {
+  private static void kill(ProcessHandle root) {
+    for (ProcessHandle process : ProcessTree.kill(root)) {
       process.onExit().completeOnTimeout(process, KILL_SECONDS, TimeUnit.SECONDS).join();
     }
   }

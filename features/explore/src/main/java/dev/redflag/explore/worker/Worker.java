@@ -5,6 +5,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.file.ProcessTree;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -22,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -268,9 +268,7 @@ public final class Worker implements OtherJvm {
   @Override
   public void close() {
     isClosed = true;
-    List<ProcessHandle> descendants = process.descendants().toList();
-    process.destroyForcibly();
-    descendants.forEach(ProcessHandle::destroyForcibly);
+    ProcessTree.kill(process.toHandle());
     for (long end = after(KILL_SECONDS * 1_000); pause() && System.nanoTime() - end < 0; ) {
       // Its ports and files are free only when it has ended.
     }
