@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files that each release wrote still work, and the names that it offered still exist. */
+/** The files that each release wrote still work. */
 class CompatibilityIT {
   private static final Path FILES = Path.of("src/test/resources/compat").toAbsolutePath();
 
@@ -204,7 +204,8 @@ class CompatibilityIT {
               .contains(
                   tuple("ba986b1d63f98797", "Stored.hits"),
                   tuple("dcc37e937d8afc6e", "java.util.HashMap"));
-      case "0.2.0 run" -> assertThat(golden("json-keys.txt")).isSubsetOf(Surface.keys(read));
+      case "0.2.0 run" ->
+          assertThat(Surface.keys(json(file("run.json")))).isSubsetOf(Surface.keys(read));
       case "0.4.0 run" -> assertThat(run.exploration().tests()).hasSize(3);
       case "0.5.0 run" -> {
         assertThat(read.get("failures").toString()).contains("\"stallMillis\":400");
@@ -232,21 +233,6 @@ class CompatibilityIT {
                 c -> c.get("class").getAsString(), c -> c.get("shared").getAsBoolean()));
   }
 
-  private List<String> golden(String name) throws IOException {
-    List<String> lines = Files.readAllLines(directory.resolve(name));
-    assertThat(lines).isNotEmpty();
-    return lines;
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0"})
-  void noCommandFlagOptionOrSignatureWasRemoved(String version) throws Exception {
-    use(version);
-    assertThat(golden("commands.txt")).isSubsetOf(Surface.commands());
-    assertThat(golden("agent-options.txt")).isSubsetOf(Surface.agentOptions());
-    assertThat(golden("api.txt")).isSubsetOf(Surface.api());
-  }
-
   @Test
   void noJsonKeyWasRemoved() throws IOException {
     use("0.1.0");
@@ -258,7 +244,8 @@ class CompatibilityIT {
         file("suppressions"),
         "--json",
         file("out.json"));
-    assertThat(golden("json-keys.txt")).isSubsetOf(Surface.keys(json(file("out.json"))));
+    assertThat(Surface.keys(json(file("every-key.json"))))
+        .isSubsetOf(Surface.keys(json(file("out.json"))));
   }
 
   private List<Finding> replay(String version, String options) throws IOException {

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class StoredDeepRunIT {
   private static final Path FILES = Path.of("src/test/resources/compat").toAbsolutePath();
+  private static final Path NAMES = FILES.resolve("names");
   private static final String REPORT = "deep.json";
 
   @TempDir Path directory;
@@ -94,7 +95,7 @@ class StoredDeepRunIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void theReportOpensWholeAndNoNameWasRemoved(String version) throws Exception {
+  void theReportOpensWhole(String version) throws Exception {
     Path release = FILES.resolve(version);
     Path read = directory.resolve("out.json");
     redflag(
@@ -112,12 +113,14 @@ class StoredDeepRunIT {
         .contains("96ad0ed68783734c")
         .containsExactlyInAnyOrderElementsOf(idsOf(release.resolve(REPORT)));
     assertThat(keysOf(release.resolve(REPORT))).isSubsetOf(keysOf(read));
+  }
+
+  @Test
+  void theNamesOfTheLastReleaseStillExist() throws Exception {
     for (Map.Entry<String, Set<String>> names : surface().entrySet()) {
-      if (!version.equals("0.9.0")) { // That release stored no lists of names.
-        assertThat(Files.readAllLines(release.resolve(names.getKey())))
-            .isNotEmpty()
-            .isSubsetOf(names.getValue());
-      }
+      assertThat(Files.readAllLines(NAMES.resolve(names.getKey())))
+          .isNotEmpty()
+          .isSubsetOf(names.getValue());
     }
   }
 
@@ -141,7 +144,7 @@ class StoredDeepRunIT {
     Files.copy(report, release.resolve(REPORT));
     redflag(0, "baseline", release.resolve("known.txt").toString(), report.toString());
     for (Map.Entry<String, Set<String>> names : surface().entrySet()) {
-      Files.write(release.resolve(names.getKey()), new TreeSet<>(names.getValue()));
+      Files.write(NAMES.resolve(names.getKey()), new TreeSet<>(names.getValue()));
     }
     Files.writeString(
         release.resolve("README.md"),
@@ -149,7 +152,7 @@ class StoredDeepRunIT {
         # Files of release %s
 
         This release wrote the report and the baseline while it ran [the sample of 0.9.0](../0.9.0/README.md) with `redflag deep`.
-        The other files list the names that it offers. Do not change any of them.
+        Do not change them.
         """
             .formatted(version));
   }

@@ -37,7 +37,6 @@ import picocli.CommandLine.Spec;
       ""
     },
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = SimulateCommand.class,
     sortOptions = false)
 final class FleetCommand implements Runnable {
   private static final double PER_CENT = 100;

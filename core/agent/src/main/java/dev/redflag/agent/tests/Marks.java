@@ -22,14 +22,10 @@ public final class Marks {
     }
     return mark.annotationType().getName().equals(EXPLORE)
         ? new Mark(
-            Math.max(1, (Integer) Reflective.get(mark, "schedules")), false, hasWeakMemory(mark))
+            Math.max(1, (Integer) Reflective.get(mark, "schedules")),
+            false,
+            (Boolean) Reflective.get(mark, "weakMemory"))
         : new Mark(0, true, false);
-  }
-
-  /** The annotation of an earlier release lacks the element. */
-  private static boolean hasWeakMemory(Annotation mark) {
-    return Reflective.declared(mark.annotationType(), "weakMemory", 0) != null
-        && (Boolean) Reflective.get(mark, "weakMemory");
   }
 
   /** Returns the mark of a test whose method is known only by its name. */

@@ -1,2 +1,0 @@
-/** Many made-up JVMs against a true store, to plan by. */
-package dev.redflag.fleet.simulation;
