@@ -2068,6 +2068,341 @@ public class Repairs {
     }
   }
 
+  static void await(Object monitor) {
+    try {
+      monitor.wait();
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  // These tests could hang or fail in an ordinary run, which exploring in place replaces.
+
+  // Fix: (story --in-place) take these locks in the same order on every path
+  public static class OppositeLocks {
+    private final Object stock = new Object();
+    private final Object orders = new Object();
+
+    void sell() {
+      synchronized (stock) {
+        synchronized (orders) {
+        }
+      }
+    }
+
+    void cancel() {
+      synchronized (orders) {
+        synchronized (stock) {
+        }
+      }
+    }
+
+    @Test
+    void before() {
+      both(this::sell, this::cancel);
+    }
+
+    @Test
+    void after() {
+      both(this::sell, this::sell);
+    }
+  }
+
+  // Fix: (story --in-place) release the lock before the join
+  public static class JoinsUnderALock {
+    private boolean isStopped;
+
+    synchronized boolean stop() {
+      return isStopped = true;
+    }
+
+    @Test
+    void before() throws Exception {
+      Thread worker = start(this::stop);
+      synchronized (this) {
+        isStopped = true;
+        worker.join();
+      }
+    }
+
+    @Test
+    void after() throws Exception {
+      Thread worker = start(this::stop);
+      stop();
+      worker.join();
+    }
+  }
+
+  // Fix: (story --in-place) Order the locks by a unique key
+  public static class Transfers {
+    record Account(int id) {}
+
+    private final Account one = new Account(1);
+    private final Account two = new Account(2);
+
+    static void lockBoth(Account first, Account second) {
+      synchronized (first) {
+        synchronized (second) {
+        }
+      }
+    }
+
+    static void lockById(Account from, Account to) {
+      lockBoth(from.id < to.id ? from : to, from.id < to.id ? to : from);
+    }
+
+    @Test
+    void before() {
+      both(() -> lockBoth(one, two), () -> lockBoth(two, one));
+    }
+
+    @Test
+    void after() {
+      both(() -> lockById(one, two), () -> lockById(two, one));
+    }
+  }
+
+  // Fix: (story --in-place) and is lost. Wait in a loop that checks a condition while it holds the
+  // lock
+  public static class CheckOutsideTheLock {
+    volatile boolean isReady;
+
+    synchronized void publish() {
+      isReady = true;
+      notifyAll();
+    }
+
+    void checkThenWait() throws InterruptedException {
+      while (!isReady) {
+        synchronized (this) {
+          wait();
+        }
+      }
+    }
+
+    @Test
+    void before() throws Exception {
+      start(this::publish);
+      checkThenWait();
+    }
+
+    @Test
+    void after() throws Exception {
+      start(this::publish);
+      synchronized (this) {
+        while (!isReady) {
+          wait();
+        }
+      }
+    }
+  }
+
+  // Fix: (story --in-place) and is lost. Wait in a loop that checks a condition while it holds the
+  // lock
+  public static class SignalWithoutState {
+    private final Lock lock = new ReentrantLock();
+    private final Condition done = lock.newCondition();
+    private boolean isDone;
+
+    void finish() {
+      lock.lock();
+      isDone = true;
+      done.signalAll();
+      lock.unlock();
+    }
+
+    @Test
+    void before() {
+      start(this::finish);
+      lock.lock();
+      done.awaitUninterruptibly();
+      lock.unlock();
+    }
+
+    @Test
+    void after() {
+      start(this::finish);
+      lock.lock();
+      while (!isDone) {
+        done.awaitUninterruptibly();
+      }
+      lock.unlock();
+    }
+  }
+
+  // Fix: (story --in-place) Use notifyAll or signalAll
+  public static class WakesOnlyOne {
+    private boolean isOpen;
+
+    synchronized void pass() {
+      while (!isOpen) {
+        await(this);
+      }
+    }
+
+    void letTwoPass(Runnable signal) {
+      start(
+          () -> {
+            synchronized (this) {
+              isOpen = true;
+              signal.run();
+            }
+          });
+      twice(this::pass);
+    }
+
+    @Test
+    void before() {
+      letTwoPass(() -> notify());
+    }
+
+    @Test
+    void after() {
+      letTwoPass(() -> notifyAll());
+    }
+  }
+
+  // Fix: (story --in-place) Call notifyAll after each change of the awaited condition
+  public static class ClosesSilently {
+    private boolean isClosed;
+
+    synchronized void close(boolean signals) {
+      isClosed = true;
+      if (signals) {
+        notifyAll();
+      }
+    }
+
+    synchronized void awaitClose() {
+      while (!isClosed) {
+        await(this);
+      }
+    }
+
+    @Test
+    void before() {
+      start(() -> close(false));
+      awaitClose();
+    }
+
+    @Test
+    void after() {
+      start(() -> close(true));
+      awaitClose();
+    }
+  }
+
+  // Fix: (story --in-place) has seen, before the step ... Hold one lock from the check to that step
+  public static class LastSeat {
+    private final AtomicInteger seats = new AtomicInteger(1);
+
+    void sell() {
+      if (seats.get() > 0) {
+        seats.decrementAndGet();
+      }
+    }
+
+    @Test
+    void before() {
+      twice(this::sell);
+      assertEquals(0, seats.get());
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(this::sell));
+      assertEquals(0, seats.get());
+      seats.set(1);
+      twice(() -> seats.compareAndSet(1, 0));
+      assertEquals(0, seats.get());
+    }
+  }
+
+  // Fix: (story --in-place) Hold one lock from the check to that step
+  public static class SynchronizedSteps {
+    private int balance = 1;
+
+    synchronized int getBalance() {
+      return balance;
+    }
+
+    synchronized void withdraw() {
+      balance--;
+    }
+
+    void pay() {
+      if (getBalance() > 0) {
+        withdraw();
+      }
+    }
+
+    @Test
+    void before() {
+      twice(this::pay);
+      assertEquals(0, getBalance());
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(this::pay));
+      assertEquals(0, getBalance());
+    }
+  }
+
+  // Fix: (story --in-place) Both are inside a library
+  public static class InsideALibrary {
+    private final Library.Seats seats = new Library.Seats();
+
+    @Test
+    void before() {
+      twice(seats::sell);
+      assertEquals(0, seats.left());
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(seats::sell));
+      assertEquals(0, seats.left());
+    }
+  }
+
+  // Fix: (story --in-place) a volatile field would still allow this order
+  public static class BriefState extends InOrder {
+    private String name = "old";
+    private volatile String silenced = "old";
+
+    void rename() {
+      name = null;
+      name = "new";
+    }
+
+    void check() {
+      assertNotNull(name);
+    }
+
+    @Test
+    void before() {
+      both(this::rename, this::check);
+    }
+
+    @Test
+    void after() throws Exception {
+      both(() -> locked(this::rename), () -> locked(this::check));
+      start(this::rename).join();
+      check();
+    }
+
+    @Test
+    void silenced() {
+      both(
+          () -> {
+            silenced = null;
+            silenced = "new";
+          },
+          () -> assertNotNull(silenced));
+    }
+  }
+
   /** A race is reported once, so the first test that has it decides its advice. */
   @TestMethodOrder(MethodOrderer.MethodName.class)
   abstract static class InOrder {}

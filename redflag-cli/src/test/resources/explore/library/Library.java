@@ -40,6 +40,39 @@ public final class Library {
     }
   }
 
+  /** It has no data race, but may sell its last seat twice. */
+  public static final class Seats {
+    private final java.util.concurrent.atomic.AtomicInteger free =
+        new java.util.concurrent.atomic.AtomicInteger(1);
+
+    public void sell() {
+      if (free.get() > 0) {
+        free.decrementAndGet();
+      }
+    }
+
+    public int left() {
+      return free.get();
+    }
+  }
+
+  /** Keeps a date format that its users never see. */
+  public static final class Style {
+    private final java.text.SimpleDateFormat dates = new java.text.SimpleDateFormat("yyyy");
+
+    java.text.SimpleDateFormat dates() {
+      return dates;
+    }
+  }
+
+  public static String footer(Style style) {
+    return style.dates().format(new java.util.Date(0));
+  }
+
+  public static void stamp(StringBuilder page) {
+    page.append("(c)");
+  }
+
   @Component
   public static final class Service implements Runnable {
     private int calls;

@@ -26,6 +26,9 @@ public class Stories {
       case "values" -> values();
       case "deadlock" -> deadlock();
       case "bystander" -> bystander();
+      case "timeout" -> timeout();
+      case "probe" -> probe();
+      case "logged" -> logged();
       default -> lockstep();
     }
   }
@@ -79,6 +82,40 @@ public class Stories {
     Thread compactor = start("compactor", () -> obsolete.set(true));
     if (!obsolete.get() && obsolete.get()) Files.readAllBytes(table.toPath());
     compactor.join();
+  }
+
+  /** Two tasks wait for each other, and only a timeout ends the wait for both. */
+  static void timeout() throws Exception {
+    CompletableFuture<Integer> price = new CompletableFuture<>(), tax = new CompletableFuture<>();
+    start("pricing", () -> price.complete(tax.join()));
+    start("taxing", () -> tax.complete(price.join()));
+    price.get(5, TimeUnit.SECONDS);
+  }
+
+  /** A timeout is expected, and has nothing to do with the failure. */
+  static void probe() throws Exception {
+    CompletableFuture<Integer> go = new CompletableFuture<>();
+    Thread other = start("other", go::join);
+    other.join(50);
+    go.complete(1);
+    other.join();
+    throw new AssertionError("unrelated");
+  }
+
+  /** A listener hangs inside a dispatcher that logs whatever it throws. */
+  static void logged() throws Exception {
+    System.err.println("dispatching");
+    start(
+            "dispatcher",
+            () -> {
+              try {
+                new CountDownLatch(1).await();
+              } catch (Throwable t) {
+                t.printStackTrace();
+                java.util.logging.Logger.getLogger("events").severe("listener failed: " + t);
+              }
+            })
+        .join();
   }
 
   /** The failure needs five preemptions. */

@@ -102,6 +102,23 @@ class OneBugIT {
   }
 
   @Test
+  void theAdviceFollowsTheValuesOfAFieldAndLeavesCachesIndependent() {
+    String text = runProgram("programs.LooseTypes", "").stderr();
+    assertThat(
+            matches(
+                text.replaceAll("\\s+", " "), " \\d+\\. programs\\.LooseTypes\\.(\\w+ [a-z-]+)"))
+        .as(text)
+        .containsExactlyInAnyOrder(
+            "compared flag",
+            "text immutable-publication",
+            "list unsafe-publication",
+            "path lazy-initialization",
+            "title lazy-initialization",
+            "hash lazy-initialization");
+    assertThat(text).doesNotContain("Part of:", "is not enough");
+  }
+
+  @Test
   void theConsoleCallsNoInsertionAReadAndAdvisesACopyForAStream() {
     String text = runProgram("programs.SharedInputs", "").stderr();
     assertThat(matches(text, "(?m)^(\\w+( write)?) of java.util.* by thread \"Thread-0\""))

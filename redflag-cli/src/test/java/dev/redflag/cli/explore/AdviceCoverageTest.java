@@ -23,12 +23,12 @@ class AdviceCoverageTest {
           "core/results/src/main/java/dev/redflag/analysis/finding/Advice.java",
           "core/agent/src/main/java/dev/redflag/agent/context/Causes.java",
           "features/predict/src/main/java/dev/redflag/predict/instrument/ContainerMethods.java",
+          "features/explore/src/main/java/dev/redflag/explore/story/Fixes.java",
           "features/scan/src/main/java/dev/redflag/scan/Repair.java");
 
   /** These files also explain causes, so only their {@link #ADVISING} members count. */
   private static final List<String> EXPLAINERS =
       List.of(
-          "features/explore/src/main/java/dev/redflag/explore/story/HangText.java",
           "features/explore/src/main/java/dev/redflag/explore/story/Lateness.java",
           "features/explore/src/main/java/dev/redflag/explore/story/StaleText.java",
           "features/rehearsals/src/main/java/dev/redflag/rows/jdbc/RowRaces.java");

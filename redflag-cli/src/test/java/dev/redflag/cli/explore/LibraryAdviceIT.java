@@ -8,6 +8,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,10 @@ class LibraryAdviceIT {
   }
 
   private String reportOf(String program) {
+    return reportOf("run", program);
+  }
+
+  private String reportOf(String command, String program) {
     Path classes = directory.resolve("classes");
     String jar = buildLibrary(directory);
     Javac.compile(
@@ -39,7 +44,7 @@ class LibraryAdviceIT {
 
     String java = Jdk.running().java().toString();
     return new Exploring(Jdk.running(), directory, classes)
-        .redflag("run", "--", java, "-cp", classes + File.pathSeparator + jar, program)
+        .redflag(command, "--", java, "-cp", classes + File.pathSeparator + jar, program)
         .stderr()
         .replaceAll("\\s+", " ");
   }
@@ -63,6 +68,28 @@ class LibraryAdviceIT {
     assertThat(findingOn("Service", report))
         .contains("inside a dependency", "upgrade it")
         .doesNotContain("guard every use");
+  }
+
+  @Test
+  void aStaticCallNamesTheObjectThatTheProjectPasses() {
+    assertThat(reportOf("StaticCalls"))
+        .contains(
+            "Shared object: library.Library$Style from",
+            "Shared object: java.lang.StringBuilder from")
+        .doesNotContain("Shared object: java.text");
+  }
+
+  @Tag("full")
+  @Test
+  void aFailureInsideALibraryShowsItsDecisiveSteps() {
+    assertThat(reportOf("explore", "LastSeat"))
+        .containsSubsequence(
+            "Inside the library, the failure depends on the order of these steps:",
+            "Seats.sell:",
+            "calls AtomicInteger.get",
+            "Seats.sell:",
+            "calls AtomicInteger.decrementAndGet",
+            "Fix: ");
   }
 
   private static String findingOn(String type, String report) {

@@ -70,7 +70,7 @@ class PlainBugsIT {
             user(Jdk.running()),
             "JoinUnderLock",
             "blocked in a deadlock",
-            "Release the lock before the join");
+            "Fix: release the lock before the join");
     assertThat(failure.margin()).isNull();
   }
 
@@ -170,9 +170,13 @@ class PlainBugsIT {
         "pinned because it runs a class initializer");
     assertPasses(user, 50, two + "NoCarrierLeft fixed");
     assertPasses(user, 50, "-Djdk.virtualThreadScheduler.parallelism=3 PinnedByMonitors");
+    String small = "-Djdk.virtualThreadScheduler.maxPoolSize=2 ";
+    assertPasses(user, 50, two + "FewSeats");
     if (jdk.feature() < 24) {
       assertFails(user, two + "PinnedByMonitors", "pinned because it holds a monitor");
+      assertFails(user, small + "FewSeats", "waits for a free carrier", "is pinned by that wait");
     } else {
+      assertPasses(user, 50, small + "FewSeats");
       assertPasses(user, 50, two + "PinnedByMonitors");
     }
   }

@@ -64,6 +64,25 @@ class StoriesIT {
   }
 
   @Test
+  void aTimeoutShowsTheThreadsThatWereBlockedIfTheFailureFollowsIt() {
+    assertThat(story("", "timeout"))
+        .containsSubsequence(
+            "throws java.util.concurrent.TimeoutException",
+            "no other thread could continue",
+            "thread \"pricing\" waits for a CompletableFuture",
+            "at Stories.lambda$timeout",
+            "thread \"taxing\" waits for a CompletableFuture");
+    assertThat(story("", "probe")).contains("unrelated").doesNotContain("could continue", "Fix:");
+  }
+
+  @Test
+  void theEndOfAScheduleDoesNotAppearAsAnErrorOfTheProgram() {
+    assertThat(story("", "logged"))
+        .contains("dispatching", "no thread can continue")
+        .doesNotContain("ScheduleAborted");
+  }
+
+  @Test
   void oneOfManySwitchesIsMarked() {
     assertThat(story(" --schedules 1000", "lockstep"))
         .containsOnlyOnce("<-- the failure depends on this switch");

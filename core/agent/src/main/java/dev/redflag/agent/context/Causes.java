@@ -87,7 +87,9 @@ final class Causes {
       return withCause(finding, "a test does not wait for its thread", wait);
     }
     Finding explained =
-        finding.context().object() == null ? ofField(race, finding) : ofObject(race, finding);
+        finding.context().object() == null
+            ? ofField(race, withActualValues(race, finding))
+            : ofObject(race, finding);
     explained =
         isLibraryStructure(race, explained) ? asMisuse(explained) : withOwner(race, explained);
     return wait == null
@@ -149,6 +151,26 @@ final class Causes {
       latestUse = new WholeUse(classes, race, field);
     }
     return latestUse;
+  }
+
+  /** Corrects a pattern that the declared type of a field suggests, such as {@code Object}. */
+  private Finding withActualValues(RaceRecord race, Finding finding) {
+    AccessRecord write = race.current().write() ? race.current() : race.earlier();
+    AccessRecord read = race.current().write() ? race.earlier() : race.current();
+    Site site = write.site();
+    if (finding.raceClass() != RaceClass.UNSAFE_PUBLICATION
+        || site == null
+        || site.field() == null
+        || !String.valueOf(finding.reason()).startsWith("the write publishes")) {
+      return finding;
+    }
+    PublishedValues values = new PublishedValues(new ProgramCode(classes::classFile), site.field());
+    if (values.areOnlyComparedBy(read)) {
+      return finding.withClass(RaceClass.FLAG, "the read only compares the reference");
+    }
+    return values.areImmutableAt(write)
+        ? finding.withClass(RaceClass.IMMUTABLE_PUBLICATION, "the written value is immutable")
+        : finding;
   }
 
   private Finding ofField(RaceRecord race, Finding finding) {

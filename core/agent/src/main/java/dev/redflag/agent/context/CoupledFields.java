@@ -29,7 +29,8 @@ import org.objectweb.asm.tree.MethodNode;
  * <p>Two mutable fields are coupled if one indexes the other or goes into its value, or if one
  * method changes both. A counter or a boolean that is only changed beside other fields joins one
  * structure, and does not connect two. Counters do not couple each other that way. A method that
- * resets several fields prepares the object, and does not couple the primitives among them.
+ * resets several fields prepares the object, and does not couple the primitives among them. Filling
+ * a cache lazily couples nothing.
  */
 final class CoupledFields {
   private static final int MAX_CALL_DEPTH = 2;
@@ -190,7 +191,7 @@ final class CoupledFields {
       FieldChanges method, Map<FieldNode, Kind> changed, int depth, boolean hasFreshArguments) {
     for (Change change : method.changes()) {
       FieldNode field = declarationOf(change.field());
-      if (field != null) {
+      if (field != null && change.kind() != Kind.LAZY) {
         Kind kind =
             (hasFreshArguments && change.kind() == Kind.ARGUMENT) ? Kind.RESET : change.kind();
         changed.merge(field, kind, (known, next) -> known == Kind.RESET ? next : known);

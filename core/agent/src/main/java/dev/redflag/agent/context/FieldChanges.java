@@ -24,6 +24,9 @@ import org.objectweb.asm.tree.VarInsnNode;
 record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Call> calls) {
   static final FieldChanges NONE = new FieldChanges(List.of(), List.of(), List.of());
 
+  private static final Set<Integer> TESTS_FOR_UNSET =
+      Set.of(Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.IFEQ, Opcodes.IFNE);
+
   /** How a write computes its value. */
   enum Kind {
     /** It is a constant, a new object, or a value that a set-up method computes. */
@@ -32,6 +35,8 @@ record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Cal
     COUNT,
     /** It is a number or a boolean that the caller has passed. */
     ARGUMENT,
+    /** It fills a cache that was unset. */
+    LAZY,
     OTHER
   }
 
@@ -67,7 +72,34 @@ record FieldChanges(List<Change> changes, List<Dependence> dependences, List<Cal
       }
       found.add(code, insn);
     }
+    if (found.fillsOneCache(code)) {
+      return new FieldChanges(
+          List.of(new Change(found.changes.get(0).field(), Kind.LAZY)), List.of(), List.of());
+    }
     return found.isSetUp(code) ? found.asResets() : found;
+  }
+
+  /**
+   * Returns true if a method writes only one field, after it has tested that field for being unset.
+   * Such a cache does not change together with the fields from which it is computed.
+   */
+  private boolean fillsOneCache(Code code) {
+    if (changes.size() != 1
+        || changes.get(0).kind() == Kind.COUNT
+        || changes.get(0).field().desc.startsWith("[")) {
+      return false;
+    }
+    FieldInsnNode written = changes.get(0).field();
+    for (AbstractInsnNode insn = written; insn != null; insn = insn.getPrevious()) {
+      if (TESTS_FOR_UNSET.contains(insn.getOpcode())
+          && producersOf(new Operand(code, insn, 0)).stream()
+              .anyMatch(
+                  producer ->
+                      producer instanceof FieldInsnNode read && read.name.equals(written.name))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

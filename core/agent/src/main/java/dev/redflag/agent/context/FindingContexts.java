@@ -216,7 +216,12 @@ public final class FindingContexts {
   /** Names the object that the project shares, when the race is in the library's code. */
   private SharedObject libraryObjectOf(Finding finding, AccessPath current, AccessPath earlier) {
     List<String> path = current.libraryClasses();
-    String type = current.entersStatically() ? finding.variable() : path.get(path.size() - 1);
+    String type = path.get(path.size() - 1);
+    if (current.entersStatically()) {
+      // The project passes the racing object itself, or one of the library's that contains it.
+      Holder part = current.trace().outermostIn(name -> !classes.isOfProject(name));
+      type = part == null ? finding.variable() : part.className();
+    }
     Holder holder = first(current.holderInProject(), earlier.holderInProject());
     if (holder == null) {
       holder =

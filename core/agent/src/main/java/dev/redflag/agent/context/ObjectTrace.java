@@ -120,6 +120,16 @@ final class ObjectTrace {
     return agreed(route -> route.fields.stream().filter(field -> classes.test(field.className())));
   }
 
+  /** Returns the field farthest from the object among those of some classes. */
+  @Nullable Holder outermostIn(Predicate<String> classes) {
+    return agreed(
+        route ->
+            route.fields.stream()
+                .filter(field -> classes.test(field.className()))
+                .reduce((inner, outer) -> outer)
+                .stream());
+  }
+
   private @Nullable Holder agreed(Function<Route, Stream<Holder>> fields) {
     List<@Nullable Holder> found = new ArrayList<>();
     routes.forEach(route -> found.add(fields.apply(route).findFirst().orElse(null)));

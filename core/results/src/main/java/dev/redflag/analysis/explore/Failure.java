@@ -46,6 +46,9 @@ public record Failure(
     Names names,
     @Nullable Margin margin)
     implements Result {
+  /** The start of a note that says how to repair the failure. */
+  public static final String FIX = "Fix: ";
+
   /**
    * How late one thread must be for a failure.
    *
@@ -197,7 +200,11 @@ public record Failure(
 
   @Override
   public @Nullable String fix() {
-    return null;
+    return notes.stream()
+        .filter(note -> note.startsWith(FIX) && note.endsWith("."))
+        .map(note -> note.substring(FIX.length(), note.length() - 1))
+        .findFirst()
+        .orElse(null);
   }
 
   @Override

@@ -166,6 +166,9 @@ final class Classifier {
     if (record.kind() != LocationKind.FIELD || other.write() || write.site() == null) {
       return null;
     }
+    if (has(write, AFTER_ZERO_TEST)) { // Lazy initialization is not part of construction.
+      return null;
+    }
     if (write.site().fieldOwner() == null) { // of a trace that does not tell it
       return null;
     }

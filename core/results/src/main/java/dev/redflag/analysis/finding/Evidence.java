@@ -1,9 +1,14 @@
 package dev.redflag.analysis.finding;
 
 import dev.redflag.runtime.race.EvidenceRecord;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +69,10 @@ public record Evidence(
       return "Thread \"" + thread + "\" " + action + subject;
     }
 
+    private Step withoutThread() {
+      return new Step(role, "", subject, stack);
+    }
+
     boolean isDecisive() {
       return role == EvidenceRecord.Role.WANTS || role == EvidenceRecord.Role.ACT;
     }
@@ -91,6 +100,25 @@ public record Evidence(
   /** Returns the steps that have a role. */
   public List<Step> steps(EvidenceRecord.Role role) {
     return steps.stream().filter(step -> step.role() == role).toList();
+  }
+
+  /**
+   * Returns the steps by their headings. Three or more that differ only in their threads are one.
+   */
+  public List<Map.Entry<String, Step>> foldedSteps() {
+    Map<Step, List<Step>> alike =
+        steps.stream().collect(Collectors.groupingBy(Step::withoutThread));
+    List<Map.Entry<String, Step>> shown = new ArrayList<>();
+    Set<Step> folded = new HashSet<>();
+    for (Step step : steps) {
+      int count = alike.getOrDefault(step.withoutThread(), List.of()).size();
+      if (count < 3) {
+        shown.add(Map.entry(step.heading(), step));
+      } else if (folded.add(step.withoutThread())) {
+        shown.add(Map.entry(step.heading() + " (as do " + (count - 1) + " more threads)", step));
+      }
+    }
+    return shown;
   }
 
   /** Returns whether the finding is a deadlock that happened. */

@@ -10,7 +10,7 @@ import java.util.Set;
  * Types whose objects a thread sees whole however it came by them, since all their fields are final
  * (JLS 17.5).
  */
-final class ImmutableTypes {
+public final class ImmutableTypes {
   private static final Set<String> JDK =
       Set.of(
           "java.lang.String",
@@ -40,7 +40,7 @@ final class ImmutableTypes {
   }
 
   /** Whether objects of a field's type are immutable, as far as can be told. */
-  static boolean isImmutable(String descriptor) {
+  public static boolean isImmutable(String descriptor) {
     if (!descriptor.startsWith("L")) {
       return false;
     }

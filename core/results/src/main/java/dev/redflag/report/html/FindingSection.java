@@ -1,5 +1,6 @@
 package dev.redflag.report.html;
 
+import java.util.Map;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Explanation;
@@ -115,8 +116,9 @@ final class FindingSection {
       access(f, f.current(), "");
       access(f, f.earlier(), "Previous ");
     }
-    for (Evidence.Step step : evidence.steps()) {
-      html.markup("<section>\n").element("h3", step.heading());
+    for (Map.Entry<String, Evidence.Step> shown : evidence.foldedSteps()) {
+      Evidence.Step step = shown.getValue();
+      html.markup("<section>\n").element("h3", shown.getKey());
       source(step.stack());
       frames(step.stack());
       html.markup("</section>\n");

@@ -19,6 +19,7 @@ import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -136,7 +137,8 @@ public final class FindingText {
   /** Returns both accesses of a finding in one clause. */
   public static String pair(Finding finding) {
     if (!finding.kind().isRace()) {
-      return Evidence.of(finding).steps().stream()
+      return Evidence.of(finding).foldedSteps().stream()
+          .map(Map.Entry::getValue)
           .filter(step -> step.role() != Role.HOLDS)
           .map(step -> step.key() + " at " + step.place())
           .collect(Collectors.joining(" and "));
@@ -213,9 +215,10 @@ public final class FindingText {
     line((deadlock ? "Locks: " : "Container: ") + finding.variable());
     line("Confidence: " + confidence());
     context();
-    for (Evidence.Step step : Evidence.of(finding).steps()) {
+    for (Map.Entry<String, Evidence.Step> shown : Evidence.of(finding).foldedSteps()) {
+      Evidence.Step step = shown.getValue();
       line("");
-      line(step.heading() + ":");
+      line(shown.getKey() + ":");
       stack(step.stack());
       if (step.stack().isEmpty()) {
         line("    (this stack trace was not recorded)");

@@ -101,6 +101,8 @@ final class Program implements Subject {
     output.clear();
     if (hasRun) {
       output.install(); // The previous schedule may have closed or replaced the streams.
+    } else {
+      output.forward();
     }
     hasRun = true;
     try {

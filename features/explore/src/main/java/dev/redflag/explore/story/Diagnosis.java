@@ -4,12 +4,15 @@ import dev.redflag.analysis.explore.Failure.Kind;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;
+import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What went wrong in a failed schedule.
@@ -29,7 +32,7 @@ public record Diagnosis(
   public static Diagnosis of(String subject, Outcome outcome) {
     ThreadNames names = new ThreadNames(outcome.threads());
     if (outcome.ending() instanceof Ending.Thrown thrown) {
-      return ofException(subject, thrown, names);
+      return ofException(subject, thrown, hangBehind(outcome), names);
     } else if (outcome.ending() instanceof Ending.Exited exit) {
       return new Diagnosis(
           FindingId.hash(subject, "exit", Integer.toString(exit.status())),
@@ -47,7 +50,32 @@ public record Diagnosis(
     return id.equals(other.id) && (kind == Kind.HANG || location.equals(other.location));
   }
 
-  private static Diagnosis ofException(String subject, Ending.Thrown thrown, ThreadNames names) {
+  /**
+   * Returns the threads that hang in a failed schedule, if any do. That includes those that were
+   * blocked when the failing thread last stopped waiting, because of a timeout.
+   */
+  static Ending.@Nullable Hang hangBehind(Outcome outcome) {
+    Trace.Timeout timeout = outcome.trace().timeout();
+    List<Decision> steps = outcome.trace().steps();
+    if (outcome.ending() instanceof Ending.Hang hang) {
+      return hang;
+    } else if (timeout == null
+        || timeout.step() >= steps.size()
+        || !(outcome.ending() instanceof Ending.Thrown thrown)
+        || !thrown.threadId().equals(timeout.thread())) {
+      return null;
+    }
+    long waits =
+        steps.subList(timeout.step(), steps.size()).stream().filter(Decision::resumes).count();
+    List<Ending.Stuck> others =
+        timeout.blocked().threads().stream()
+            .filter(thread -> !thread.step().thread().equals(timeout.thread()))
+            .toList();
+    return (waits > 1 || others.isEmpty()) ? null : new Ending.Hang(Ending.Cause.BLOCKED, others);
+  }
+
+  private static Diagnosis ofException(
+      String subject, Ending.Thrown thrown, Ending.@Nullable Hang blocked, ThreadNames names) {
     List<String> details = new ArrayList<>();
     String location = "";
     Throwable error = thrown.error();
@@ -60,6 +88,10 @@ public record Diagnosis(
       for (String frame : frames) {
         location = (location.isEmpty() && !Frames.isFramework(frame)) ? frame : location;
       }
+    }
+    if (blocked != null) {
+      details.add("When its last wait timed out, no other thread could continue:");
+      HangText.linesOf(blocked.threads(), names).forEach(line -> details.add("  " + line));
     }
     String method = Frames.method(location);
     String place =

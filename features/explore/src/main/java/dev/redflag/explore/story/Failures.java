@@ -53,6 +53,13 @@ public final class Failures {
                         + FailureText.at(woken.location())
                         + ", which Java allows. Wait in a loop that checks the condition."));
     notes.addAll(StaleText.notesOf(trace.staleReads()));
+    List<Interruption> interruptions = Interruption.allOf(trace, decisiveSteps);
+    // A schedule that needs more than an order of threads has the fix for that need.
+    String fix = notes.isEmpty() ? new Fixes(outcome, names).fixOf(interruptions) : null;
+    notes.addAll(LibrarySteps.linesOf(interruptions, names));
+    if (fix != null) {
+      notes.add(Failure.FIX + fix + ".");
+    }
     String method = ExploredTest.methodOf(subject);
     return new Failure(
         diagnosis.id(),

@@ -11,7 +11,6 @@ import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.schedule.Carriers;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Ending.Stuck;
-import dev.redflag.explore.runtime.schedule.Initializers;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,34 +32,41 @@ final class HangText {
   private HangText() {}
 
   static Diagnosis diagnose(String subject, Ending.Hang hang, ThreadNames names) {
-    List<Stuck> threads = hang.threads();
-    List<String> details = new ArrayList<>();
     String location = "";
-    int shown = 0;
-    for (Stuck thread : threads) {
+    for (Stuck thread : hang.threads()) {
       String at = thread.step().location();
       location = (location.isEmpty() || !(thread.awaited() instanceof Thread)) ? at : location;
-      // Every pinned thread is named, because all of them together are the cause.
-      if (shown < MAX_THREADS || thread.carrier().isPinned()) {
+    }
+    String id = FindingId.hash(subject, "hang", fingerprintOf(hang));
+    return new Diagnosis(
+        id,
+        Failure.Kind.HANG,
+        "",
+        messageOf(hang, names),
+        location,
+        linesOf(hang.threads(), names));
+  }
+
+  /** Returns what each thread waits for, where it waits, and what it holds. */
+  static List<String> linesOf(List<Stuck> threads, ThreadNames names) {
+    List<String> lines = new ArrayList<>();
+    Set<List<String>> states = new HashSet<>();
+    int shown = 0;
+    for (Stuck thread : threads) {
+      String state = stateOf(thread, names) + pinOf(thread);
+      boolean isNew = states.add(List.of(state, thread.step().location()));
+      // Each reason for pinning is named, because all of them together are the cause.
+      if (shown < MAX_THREADS || (isNew && thread.carrier().isPinned())) {
         shown++;
-        details.add(
-            names.quoted(thread.step().thread()) + " " + stateOf(thread, names) + pinOf(thread));
-        framesOf(thread).forEach(frame -> details.add("    at " + frame));
-        thread.locks().forEach(held -> details.add("    " + describe(held)));
+        lines.add(names.quoted(thread.step().thread()) + " " + state);
+        framesOf(thread).forEach(frame -> lines.add("    at " + frame));
+        thread.locks().forEach(held -> lines.add("    " + describe(held)));
       }
     }
     if (threads.size() > shown) {
-      details.add("and " + Plural.of(threads.size() - shown, "more thread"));
+      lines.add("and " + Plural.of(threads.size() - shown, "more thread"));
     }
-    String advice =
-        joinsUnderLock(hang, names)
-            ? "Release the lock before the join, because the joined thread may need it to end."
-            : adviceFor(hang);
-    if (!advice.isEmpty()) {
-      details.add(advice);
-    }
-    String id = FindingId.hash(subject, "hang", fingerprintOf(hang));
-    return new Diagnosis(id, Failure.Kind.HANG, "", messageOf(hang, names), location, details);
+    return lines;
   }
 
   /**
@@ -182,20 +188,6 @@ final class HangText {
     return false;
   }
 
-  private static String adviceFor(Ending.Hang hang) {
-    if (hang.cause() == Ending.Cause.LEFT_BEHIND) {
-      return "Other schedules end this thread. Check that its signal to stop cannot be lost.";
-    }
-    if (hang.threads().stream().anyMatch(t -> t.carrier() == Carriers.Use.NEEDS_ONE)) {
-      return "Pinned virtual threads keep all carriers. Do not block where they are pinned: initialize the class beforehand, or replace the monitor with a ReentrantLock.";
-    }
-    boolean initializes =
-        hang.threads().stream().anyMatch(t -> t.awaited() instanceof Initializers.Claim);
-    return initializes
-        ? "Move what the class initializer needs into a holder class, or into a method."
-        : "";
-  }
-
   private static String stateOf(Stuck thread, ThreadNames names) {
     Object awaited = thread.awaited();
     Thread owner = thread.owner();
@@ -229,7 +221,8 @@ final class HangText {
       case NONE, NEEDS_ONE -> "";
       case IN_INITIALIZER -> ", and is pinned because it runs a class initializer";
       case HOLDS_MONITOR -> ", and is pinned because it holds a monitor";
-      case AWAITS_INITIALIZER, AWAITS_MONITOR -> ", and is pinned by that wait";
+      case AWAITS_INITIALIZER, AWAITS_MONITOR, AWAITS_NOTIFICATION ->
+          ", and is pinned by that wait";
     };
   }
 

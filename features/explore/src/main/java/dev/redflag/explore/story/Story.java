@@ -295,7 +295,7 @@ public final class Story {
     return field.substring(field.lastIndexOf('.', field.lastIndexOf('.') - 1) + 1);
   }
 
-  private static String operationOf(Decision step) {
+  static String operationOf(Decision step) {
     String subject = step.point().subject;
     String variable = subject.endsWith("[]") ? "an element of " + subject : withoutPackage(subject);
     return switch (step.operation()) {

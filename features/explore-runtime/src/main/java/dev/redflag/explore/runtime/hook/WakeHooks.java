@@ -127,6 +127,7 @@ public final class WakeHooks {
     if (scheduler == null) {
       return false;
     }
+    scheduler.onNotify(monitor, all);
     boolean anyInWait = false;
     List<ProgramThread> waiters = new ArrayList<>();
     for (ProgramThread thread : scheduler.living()) {

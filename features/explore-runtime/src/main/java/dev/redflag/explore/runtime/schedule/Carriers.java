@@ -4,6 +4,7 @@ import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.runtime.mode.replay.Operation;
 import java.util.List;
+import jdk.internal.misc.VM;
 
 /**
  * The carriers of virtual threads. A thread that blocks while it is pinned keeps its carrier. When
@@ -17,6 +18,9 @@ public final class Carriers {
   /** JDK 26 may unmount a thread that waits for another thread's class initializer. */
   private static final boolean WAITS_FOR_INITIALIZERS_PIN = Runtime.version().feature() < 26;
 
+  /** The most carriers that the JDK creates, including those that replace one in a wait. */
+  private static final int MAX_POOL_SIZE = maxPoolSize();
+
   /** What a thread has to do with the carriers. */
   public enum Use {
     NONE,
@@ -25,7 +29,9 @@ public final class Carriers {
     IN_INITIALIZER,
     AWAITS_INITIALIZER,
     HOLDS_MONITOR,
-    AWAITS_MONITOR;
+    AWAITS_MONITOR,
+    /** It keeps its carrier in {@code Object.wait}, and the JDK adds another one if it may. */
+    AWAITS_NOTIFICATION;
 
     public boolean isPinned() {
       return this != NONE && this != NEEDS_ONE;
@@ -34,13 +40,29 @@ public final class Carriers {
 
   private Carriers() {}
 
+  private static int maxPoolSize() {
+    String value = VM.getSavedProperty("jdk.virtualThreadScheduler.maxPoolSize");
+    try {
+      return value == null ? 0 : Integer.parseInt(value);
+    } catch (NumberFormatException e) {
+      return 0; // The JDK reports it when the first virtual thread starts.
+    }
+  }
+
   /** Returns true if blocked threads keep all carriers. A count of 0 stands for no limit. */
   static boolean areExhausted(int count, List<ProgramThread> threads) {
     int kept = 0;
+    int replaced = 0;
     for (int i = 0; i < threads.size() && kept < count; i++) {
-      kept += useOf(threads.get(i), threads).isPinned() ? 1 : 0;
+      Use use = useOf(threads.get(i), threads);
+      if (use == Use.AWAITS_NOTIFICATION) {
+        replaced++;
+      } else if (use.isPinned()) {
+        kept++;
+      }
     }
-    return count > 0 && kept == count;
+    int most = MAX_POOL_SIZE > 0 ? MAX_POOL_SIZE : Math.max(count, 256);
+    return count > 0 && (kept == count || kept + replaced >= most);
   }
 
   /** Returns true if a thread has no carrier, and needs one for its next step. */
@@ -53,8 +75,10 @@ public final class Carriers {
 
   static Use useOf(ProgramThread thread, List<ProgramThread> threads) {
     Object monitor = thread.monitor;
-    if (!thread.virtual || thread.releasedMonitor() != null) {
-      return Use.NONE; // The JDK adds a carrier while a pinned thread is in Object.wait.
+    if (!thread.virtual) {
+      return Use.NONE;
+    } else if (thread.releasedMonitor() != null) {
+      return (MONITORS_PIN && thread.isBlocked()) ? Use.AWAITS_NOTIFICATION : Use.NONE;
     } else if (thread.isBlocked()) {
       return pinOf(thread);
     } else if (thread.status != ProgramThread.Status.READY) {

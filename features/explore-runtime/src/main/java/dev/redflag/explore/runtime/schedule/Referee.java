@@ -3,6 +3,7 @@ package dev.redflag.explore.runtime.schedule;
 import dev.redflag.explore.runtime.model.ProgramThread;
 import dev.redflag.explore.runtime.model.Wait;
 import dev.redflag.explore.runtime.schedule.Ending.Cause;
+import dev.redflag.explore.runtime.strategy.Pollers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,9 @@ public final class Referee {
   /** Slightly less than an hour, because a timeout of one hour has begun a moment ago. */
   private static final long LONG_WAIT_NANOS = 59 * 60_000 * VirtualClock.NANOS_PER_MILLI;
 
+  /** Bounds the time that the stack traces of blocked threads cost a schedule that passes. */
+  private static final int MAX_DESCRIPTIONS = 16;
+
   private final Settings settings;
   private final Roster roster;
   private final Trace trace;
@@ -43,6 +47,12 @@ public final class Referee {
   private Set<String> survivors = Set.of();
   private boolean drewRandomNumbers;
   private boolean over;
+
+  /** The blocked threads at the latest timeout, and the sum of their last steps. */
+  private Ending.@Nullable Hang described;
+
+  private long describedSince;
+  private int descriptions;
 
   Referee(Settings settings, Roster roster, Trace trace, Progress progress) {
     this.settings = settings;
@@ -178,6 +188,38 @@ public final class Referee {
       trace.setLongWait(
           Hangs.describe(Cause.BLOCKED, roster.living, settings.rules(), Long.MAX_VALUE));
     }
+  }
+
+  /** Notes who is blocked when only a timeout can end a wait, in case its thread then fails. */
+  void noteTimeout() {
+    long earliest = Timekeeper.nextDeadline(roster.living);
+    if (earliest == Wait.NEVER || !trace.isOpen() || settings.isSetUp()) {
+      return;
+    }
+    ProgramThread waiter = null;
+    long blockedSince = 0;
+    for (ProgramThread thread : roster.living) {
+      if (thread.deadline() == earliest && (thread.awaitsEvent() || Pollers.polls(thread))) {
+        waiter = (waiter == null || thread.index < waiter.index) ? thread : waiter;
+      } else if (thread.deadline() == Wait.NEVER
+          && !thread.isBystander()
+          && !(thread.releasedMonitor() instanceof Thread)) {
+        blockedSince += thread.lastStep;
+      }
+    }
+    if (waiter == null) {
+      return;
+    } else if (blockedSince != describedSince) {
+      describedSince = blockedSince;
+      boolean describes = blockedSince > 0 && descriptions < MAX_DESCRIPTIONS;
+      descriptions += describes ? 1 : 0;
+      described =
+          describes
+              ? Hangs.describe(Cause.BLOCKED, roster.living, settings.rules(), Long.MAX_VALUE)
+              : null;
+    }
+    trace.setTimeout(
+        described == null ? null : new Trace.Timeout(trace.steps().size(), waiter.id, described));
   }
 
   void onLoop() {

@@ -218,6 +218,11 @@ public final class Scheduler {
 
   // ---- decisions --------------------------------------------------------------------------------
 
+  /** Notes that the thread with the turn notifies a monitor. */
+  public void onNotify(Object monitor, boolean all) {
+    trace.addNotification(monitor, all);
+  }
+
   /** Returns the thread that {@code notify} wakes. */
   public ProgramThread chooseWaiter(List<ProgramThread> waiters) {
     if (waiters.size() == 1 || isOver()) {
@@ -369,6 +374,7 @@ public final class Scheduler {
     referee.beforeJump();
     if (!isOver() && !mayBeWokenLate() && !hasOutsideWork()) {
       referee.checkLongWait(clock.now());
+      referee.noteTimeout();
     }
     if (!isOver() && timekeeper.tryJump(living)) {
       referee.onJump();

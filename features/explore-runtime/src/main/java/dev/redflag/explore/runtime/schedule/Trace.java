@@ -24,6 +24,7 @@ public final class Trace {
   /** Bounds the references that the collector must visit. */
   private static final int MAX_TARGETS = 1 << 14;
 
+  private static final int MAX_NOTIFICATIONS = 256;
   private static final long NEAR_NANOS = 1_001_000_000;
 
   /**
@@ -37,6 +38,21 @@ public final class Trace {
   public record EarlyWakeUp(
       int step, WakeUp.Kind kind, @Nullable Decision stalled, long nanos, boolean polls) {}
 
+  /**
+   * A call of {@code notify} or {@code notifyAll}.
+   *
+   * @param step the index of the step during which it was made
+   */
+  public record Notification(int step, WeakReference<?> monitor, boolean all) {}
+
+  /**
+   * A timeout that ended a wait because no thread could run.
+   *
+   * @param step the index of the first step after it
+   * @param thread the id of the thread that gave up
+   */
+  public record Timeout(int step, String thread, Ending.Hang blocked) {}
+
   private final List<Decision> steps = new ArrayList<>();
   private final List<@Nullable WeakReference<?>> targets = new ArrayList<>();
   private final RecentObjects recentTargets = new RecentObjects(32);
@@ -44,6 +60,8 @@ public final class Trace {
   private final List<EarlyWakeUp> earlyWakeUps = new ArrayList<>();
   private final Set<Long> orders = new HashSet<>();
   private final List<StaleRead> staleReads = new ArrayList<>();
+  private final List<Notification> notifications = new ArrayList<>();
+  private @Nullable Timeout timeout;
   private long droppedValues;
   private long hash;
   private final BitSet decisions = new BitSet();
@@ -164,6 +182,29 @@ public final class Trace {
   /** Returns true if another thread's sleep or timeout was to end within a second of a step. */
   public boolean isNearDeadline(int step) {
     return nearDeadline.get(step);
+  }
+
+  void addNotification(Object monitor, boolean all) {
+    if (isOpen() && !steps.isEmpty()) {
+      if (notifications.size() == MAX_NOTIFICATIONS) {
+        notifications.remove(0);
+      }
+      notifications.add(new Notification(steps.size() - 1, referenceTo(monitor), all));
+    }
+  }
+
+  /** Returns the latest notifications, oldest first. */
+  public List<Notification> notifications() {
+    return notifications;
+  }
+
+  void setTimeout(@Nullable Timeout latest) {
+    timeout = latest;
+  }
+
+  /** Returns the latest timeout, if other threads were then blocked without one. */
+  public @Nullable Timeout timeout() {
+    return timeout;
   }
 
   void addUntriedOrder() {
