@@ -88,7 +88,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
-    <htmlunit.version>4.10.0</htmlunit.version>
+    <selenium.version>4.35.0</selenium.version>
     <json-schema-validator.version>1.5.6</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
     <commons-io.version>2.22.0</commons-io.version>

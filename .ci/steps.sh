@@ -50,6 +50,13 @@ install_mariadb() {
   fi
 }
 
+install_browser() {
+  if ! command -v chromedriver >/dev/null; then
+    apt-get update -qq
+    apt-get install -y -qq chromium chromium-driver
+  fi
+}
+
 # The steps run in subshells, so files in this directory say what this run has built.
 state=$(mktemp -d)
 trap 'rm -rf "$state"' EXIT

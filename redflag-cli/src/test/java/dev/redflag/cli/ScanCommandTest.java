@@ -85,7 +85,8 @@ class ScanCommandTest {
         .containsExactly(true, false);
     assertThat(directory.resolve("out/index.html"))
         .content()
-        .containsSubsequence("and 1 less likely", "Stored.hits", "1 less likely or", "Stored.free");
+        .containsSubsequence(
+            "<b>1</b> likely", "<b>1</b> less likely", "Stored.hits", "Stored.free");
     assertThat(redflag(66, "scan --fail-on-candidates ~")).contains("Candidate 2: Stored.free");
   }
 

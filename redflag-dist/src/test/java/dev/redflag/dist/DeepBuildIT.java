@@ -237,7 +237,7 @@ class DeepBuildIT {
     }
     assertThat(project.sample.read("target/redflag/deep/index.html"))
         .containsSubsequence(
-            "<b>Suspected:</b> <a href=\"#", "Repeat: <code", "Not checked", "class=\"headline\"");
+            "This run passes", "<b>Suspected:</b>", "Repeat: <code", ">Not checked</h2>");
   }
 
   @Test

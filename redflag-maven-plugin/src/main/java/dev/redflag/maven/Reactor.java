@@ -228,7 +228,11 @@ final class Reactor {
 
   private List<Path> sourceRoots() {
     List<Path> roots = new ArrayList<>();
-    for (MavenProject module : session.getProjects()) {
+    // A race may lie in a module that this build does not select. The selected ones come first.
+    for (MavenProject module :
+        Stream.concat(session.getProjects().stream(), session.getAllProjects().stream())
+            .distinct()
+            .toList()) {
       module.getCompileSourceRoots().forEach(root -> roots.add(Path.of(root)));
       module.getTestCompileSourceRoots().forEach(root -> roots.add(Path.of(root)));
     }

@@ -31,9 +31,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.htmlunit.WebClient;
-import org.htmlunit.html.DomElement;
-import org.htmlunit.html.HtmlPage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,26 +254,19 @@ class ContextReportsTest {
   }
 
   @Test
-  void thePageHasOneEntryPerObjectAndAnOverviewThatFilters() throws IOException {
-    try (WebClient browser = new WebClient()) {
-      HtmlPage page = browser.getPage(write(run()).resolve("index.html").toUri() + "#b");
-      assertThat(page.querySelectorAll("details.finding")).hasSize(4);
-      assertThat(page.getElementById("b").hasAttribute("open")).isTrue();
-      assertThat(
-              page.querySelectorAll("details.finding > summary .where").stream()
-                  .map(node -> node.getTextContent()))
-          .startsWith("core/src/main/java/com/acme/out/Cart.java:2", "org/lib/Cache.java:7");
-      assertThat(page.querySelectorAll(".totals dd").stream().map(node -> node.getTextContent()))
-          .containsExactly("1", "2", "0", "1", "0");
-      assertThat(page.querySelectorAll("a[data-row]").stream().map(node -> node.getTextContent()))
-          .containsExactly("core", "com.acme.out", "org.lib", "lib-1.2.jar", TEST);
-      DomElement jar = page.getAnchorByText("lib-1.2.jar");
-      jar.click();
-      assertThat(page.getElementById("shown").getTextContent())
-          .isEqualTo("2 of 4 shown for lib-1.2.jar");
-      assertThat(page.getElementById("a").asXml())
-          .contains("was submitted at")
-          .doesNotContain("innocent");
-    }
+  void thePageHasOneEntryPerObject() throws IOException {
+    String page = Files.readString(write(run()).resolve("index.html"));
+    assertThat(page.split("<details class=\"result\"", -1)).hasSize(5);
+    assertThat(page)
+        .containsSubsequence(
+            "class=\"where\">core/src/main/java/com/acme/out/Cart.java:2<",
+            "in the module core",
+            "was submitted at",
+            "<details class=\"other\" id=\"b\">",
+            "class=\"where\">org/lib/Cache.java:7<",
+            "dependency lib-1.2.jar",
+            "known from the baseline");
+    assertThat(page.substring(page.indexOf("id=\"a\""), page.indexOf("id=\"b\"")))
+        .doesNotContain("innocent");
   }
 }

@@ -22,7 +22,9 @@ import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +76,10 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         bugs.stream().limit(MAX_ENTRIES).map(this::entryOf).toList(),
         remarks,
         coverage.stream().map(Answer::capitalized).toList(),
-        limits(omissions).stream().map(Answer::capitalized).toList());
+        limits(omissions).stream().map(Answer::capitalized).toList(),
+        run.openResults().stream()
+            .collect(Collectors.toMap(Result::id, origins::commandFor, (first, same) -> first)),
+        Map.of());
   }
 
   private static String capitalized(String sentence) {

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -291,10 +292,18 @@ public final class DeepRun implements AutoCloseable {
       coverage.add(
           "only the ordinary run and the scan checked anything, because no other step applies.");
     }
+    Map<String, List<String>> listed = new HashMap<>();
+    List<Gap> gaps =
+        omissions(
+            names -> {
+              listed.put(Omissions.first(names), List.copyOf(names));
+              return Omissions.first(names);
+            });
     return repeater.withDiscoveries(
         found ->
             new Answer(all, policy, found.originsIn(all, suites, scanCommand))
-                .digest(coverage, omissions(Omissions::first)));
+                .digest(coverage, gaps)
+                .withTests(listed));
   }
 
   /** Ends the run, and deletes the records of the test JVMs. The results stay available. */

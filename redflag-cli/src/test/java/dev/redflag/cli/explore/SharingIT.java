@@ -110,7 +110,7 @@ class SharingIT {
     assertThat(directory.resolve("out/index.html"))
         .content()
         .contains(
-            "<b>2 of 7</b>",
+            "2 of 7",
             "synchronized void add()",
             "Shop.Counter shared = ",
             "shared.add(",

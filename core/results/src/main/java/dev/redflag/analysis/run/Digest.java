@@ -3,7 +3,9 @@ package dev.redflag.analysis.run;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,10 +17,17 @@ import org.jspecify.annotations.NullMarked;
  * @param remarks sentences that follow the entries
  * @param checked sentences that say how far the search got
  * @param notChecked sentences that say what it left out and why, the most important first
+ * @param commands by the id of any result, the command that repeats it
+ * @param tests all tests of each shortened list in those sentences, by the text of that list
  */
 @NullMarked
 public record Digest(
-    List<Entry> entries, List<String> remarks, List<String> checked, List<String> notChecked) {
+    List<Entry> entries,
+    List<String> remarks,
+    List<String> checked,
+    List<String> notChecked,
+    Map<String, String> commands,
+    Map<String, List<String>> tests) {
   private static final int MAX_NOT_CHECKED = 3;
 
   /**
@@ -36,6 +45,28 @@ public record Digest(
       String location,
       List<String> sentences,
       String command) {}
+
+  /** Returns this answer with the tests that its sentences list. */
+  public Digest withTests(Map<String, List<String>> byListText) {
+    return new Digest(entries, remarks, checked, notChecked, commands, Map.copyOf(byListText));
+  }
+
+  /** Returns all tests of the list in a sentence of {@link #notChecked}, if it has one. */
+  public List<String> testsIn(String sentence) {
+    return tests.entrySet().stream()
+        .filter(list -> sentence.contains(list.getKey()))
+        .max(Comparator.comparingInt(list -> list.getKey().length()))
+        .map(Map.Entry::getValue)
+        .orElse(List.of());
+  }
+
+  /** Returns true if a notice says what {@link #notChecked} does, with all names of its tests. */
+  public boolean restates(String notice) {
+    return notChecked.stream().anyMatch(notice::equalsIgnoreCase)
+        || tests.entrySet().stream()
+            .map(list -> notice.replace(String.join(", ", list.getValue()), list.getKey()))
+            .anyMatch(shortened -> notChecked.stream().anyMatch(shortened::equalsIgnoreCase));
+  }
 
   /** Returns the sentence above the entries. */
   public String heading() {

@@ -21,14 +21,14 @@ final class ExploredTestsTable {
 
   private ExploredTestsTable() {}
 
-  static void write(List<ExploredTest> tests, Html html) throws IOException {
+  static void write(List<ExploredTest> tests, boolean withCounts, Html html) throws IOException {
     if (tests.isEmpty()) {
       return;
     }
-    html.element("h2", "Explored tests");
-    String summary = FailureText.ofTests(tests);
+    String summary = withCounts ? FailureText.ofTests(tests) : "";
     html.markup("<details class=\"explored\"" + (tests.size() <= OPEN_ROWS ? " open>" : ">"));
-    html.element("summary", summary.isEmpty() ? "What was explored" : "Redflag " + summary);
+    html.element(
+        "summary", summary.isEmpty() ? "The search of each test or program" : "Redflag " + summary);
     Table table = new Table(html, COLUMNS);
     for (ExploredTest test :
         tests.stream().sorted(Comparator.comparing(ExploredTest::stopped)).toList()) {

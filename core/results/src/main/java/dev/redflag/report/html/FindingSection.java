@@ -1,6 +1,5 @@
 package dev.redflag.report.html;
 
-import java.util.Map;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Explanation;
@@ -9,7 +8,6 @@ import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
-import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
@@ -18,10 +16,9 @@ import dev.redflag.report.text.FindingText;
 import dev.redflag.report.text.FoldedStack;
 import dev.redflag.text.Plural;
 import java.io.IOException;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
 
 /** Writes findings, each as a part of a page that folds. */
 final class FindingSection {
@@ -49,37 +46,26 @@ final class FindingSection {
         : f.current().stack().get(0);
   }
 
-  /**
-   * Writes a group of findings as one entry.
-   *
-   * @param rows the keys of the overview's rows that count it
-   */
-  void write(RaceGroup group, int number, String rows) throws IOException {
-    Finding f = group.lead();
-    String state = !f.suppressed() ? "new" : f.known() ? "known" : "suppressed";
-    html.markup("<details class=\"finding\" id=\"").text(f.id());
-    html.markup("\" data-class=\"").text(f.raceClass().key()).markup("\" data-rows=\"" + rows);
-    html.markup("\" data-rank=\"" + number + "\" data-state=\"" + state + "\" data-text=\"");
-    html.text(words(group))
-        .markup("\"" + ((number == 1 && !f.suppressed()) ? " open" : "") + ">\n<summary>");
+  /** Returns the name of the variable or the object of a group. */
+  static String nameOf(RaceGroup group) {
     Owner owner = group.owner();
-    String name = owner == null ? variable(f) : owner.description();
-    html.text(number + ". ").markup("<code>").text(name).markup("</code> ");
-    html.markup("<span class=\"where\">").text(where(f)).markup("</span> ");
-    boolean ofProject = f.context().origin() == Origin.PROJECT;
-    tag("", ofProject ? "project" : "dependency " + f.context().jar());
-    tag("", f.raceClass().key());
-    tag("", f.confidence().key());
-    tag("", Plural.of(group.count(), "time"));
-    tag(f.suppressed() || !ofProject ? "" : " open", state);
-    html.markup("</summary>\n");
-    body(f, number == 1);
+    return owner == null ? variable(group.lead()) : owner.description();
+  }
+
+  /** Writes the body of a group's entry. */
+  void write(RaceGroup group, boolean open) throws IOException {
+    Finding f = group.lead();
+    String module = f.context().module();
+    html.element(
+        "p",
+        "Seen "
+            + Plural.of(group.count(), "time")
+            + (module == null ? "." : ", in the module " + module + "."));
+    body(f, open);
     others(group.others());
-    html.markup("</details>\n");
   }
 
   private void body(Finding f, boolean open) throws IOException {
-    html.markup("<div class=\"body\">\n");
     if (f.context().root() != null) {
       html.element(
           "p",
@@ -128,8 +114,6 @@ final class FindingSection {
     if (f.context().evidence() == null) {
       order(f, open);
     }
-    html.markup("<p>Finding <a href=\"#").text(f.id()).markup("\"><code>");
-    html.text(f.id()).markup("</code></a>.</p>\n</div>\n");
   }
 
   private void witness(List<String> witness) throws IOException {
@@ -145,16 +129,16 @@ final class FindingSection {
   private void others(List<Finding> others) throws IOException {
     for (Finding f : others.subList(0, Math.min(others.size(), OTHERS))) {
       html.markup("<details class=\"other\" id=\"").text(f.id()).markup("\">\n<summary>");
-      html.text("Also: " + FindingText.pair(f)).markup("</summary>\n");
+      html.text("Also: " + FindingText.pair(f)).markup("</summary>\n<div class=\"body\">\n");
       body(f, false);
-      html.markup("</details>\n");
+      html.element("p", "Finding " + f.id() + ".").markup("</div>\n</details>\n");
     }
     if (others.size() > OTHERS) {
-      html.markup("<div class=\"body\">");
-      html.element(
-          "p",
-          "redflag.json has " + Plural.of(others.size() - OTHERS, "more pair") + " of accesses.");
-      html.markup("</div>\n");
+      List<String> ids = others.stream().skip(OTHERS).map(Finding::id).toList();
+      html.markup("<details class=\"tail\">")
+          .element(
+              "summary", "redflag.json has " + Plural.of(ids.size(), "more pair") + " of accesses");
+      html.element("p", String.join(" ", ids)).markup("</details>\n");
     }
   }
 
@@ -165,39 +149,6 @@ final class FindingSection {
     }
     SharedObject object = f.context().object();
     return object == null ? f.variable() : object.type() + " in " + object.place();
-  }
-
-  /** The source location of a closed entry. */
-  private String where(Finding f) {
-    String location = location(f);
-    if (location == null) {
-      return "unknown location";
-    }
-    Frame frame = Frame.of(location);
-    String found = sources.path(frame);
-    String path = found == null ? frame.path() : found;
-    return path == null ? location : path + (frame.line() > 0 ? ":" + frame.line() : "");
-  }
-
-  /** What the filter's words are looked for in. */
-  private static String words(RaceGroup group) {
-    Set<String> words = new LinkedHashSet<>();
-    for (Finding f : group.findings().subList(0, Math.min(group.findings().size(), OTHERS + 1))) {
-      words.addAll(List.of(f.variable(), variable(f), f.id(), Problem.of(f)));
-      words.addAll(f.context().tests());
-      if (f.context().jar() != null) {
-        words.add(f.context().jar());
-      }
-      for (FindingAccess access : f.accesses()) {
-        words.add(access.thread());
-        words.addAll(access.stack().subList(0, Math.min(1, access.stack().size())));
-      }
-    }
-    return String.join(" ", words);
-  }
-
-  private void tag(String kind, String label) throws IOException {
-    html.markup("<span class=\"tag" + kind + "\">").text(label).markup("</span> ");
   }
 
   private void access(Finding f, FindingAccess a, String before) throws IOException {
@@ -220,9 +171,8 @@ final class FindingSection {
       html.text(" The stack trace of this access was not recorded in full.");
     }
     html.markup("</p>\n");
-    if (f.context().origin() == Origin.PROJECT) { // else the project's code is not at fault
-      source(a.stack());
-    }
+    // The project's code is not at fault for a race inside a dependency.
+    source(f.isInDependency() ? a.stack().stream().limit(1).toList() : a.stack());
     frames(a.stack());
     if (!a.context().submittedAt().isEmpty()) {
       html.element("p", "The task was submitted at:");
@@ -263,6 +213,9 @@ final class FindingSection {
     for (String line : stack) {
       Excerpt excerpt = sources.excerpt(Frame.of(line), CONTEXT);
       if (excerpt != null) {
+        if (!line.equals(stack.get(0))) {
+          html.element("p", "The source of that line was not found. This is a caller:");
+        }
         source(excerpt);
         return;
       }

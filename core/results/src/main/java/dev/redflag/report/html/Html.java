@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Writes HTML: markup as it is, and texts so that nothing in them is taken for markup. */
 final class Html {
@@ -57,6 +58,21 @@ final class Html {
   /** Writes a text, also as the value of an attribute in double quotes. */
   Html text(String plain) throws IOException {
     return markup(Markup.escape(plain));
+  }
+
+  /** Writes texts as a list. */
+  Html list(List<String> items) throws IOException {
+    markup("<ul>\n");
+    for (String item : items) {
+      element("li", item);
+    }
+    return markup("</ul>\n");
+  }
+
+  /** Writes a command after a label, with a button that copies it. */
+  Html command(String label, String command) throws IOException {
+    markup("<p class=\"command\">").text(label).markup(" <code>").text(command);
+    return markup("</code> <button type=\"button\" hidden>Copy</button></p>\n");
   }
 
   /** Writes an element on a line of its own. */

@@ -1,22 +1,16 @@
 package dev.redflag.report.html;
 
-import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.source.SourceRoots;
-import dev.redflag.report.text.RaceSummary;
-import dev.redflag.report.text.RowText;
 import dev.redflag.report.text.WellFormedWriter;
-import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Writes a run as pages that open from disk and load nothing, each by itself: the findings, a
@@ -40,18 +34,21 @@ public final class HtmlReport {
   private final Digest digest;
   private final FailurePolicy policy;
   private final SourceRoots sources;
-  private final List<RaceGroup> groups;
-  private final Overview overview;
-  private final Map<RaceGroup, Integer> positions = new IdentityHashMap<>();
+  private final List<Entry> entries;
+
+  /** By the id of each result, the page of its entry. */
+  private final Map<String, Integer> pagesById = new HashMap<>();
 
   private HtmlReport(Run run, Digest digest, FailurePolicy policy, SourceRoots sources) {
     this.digest = digest;
     this.policy = policy;
     this.run = run;
     this.sources = sources;
-    this.groups = RaceGroup.of(run.findings());
-    this.overview = new Overview(groups);
-    groups.forEach(group -> positions.put(group, positions.size()));
+    this.entries = Entry.allOf(run, digest, policy);
+    for (int i = 0; i < shown(); i++) {
+      int page = i / A_PAGE;
+      entries.get(i).results().forEach(result -> pagesById.put(result.id(), page));
+    }
   }
 
   /**
@@ -81,7 +78,7 @@ public final class HtmlReport {
   }
 
   private int shown() {
-    return Math.min(groups.size(), MAX_FINDINGS);
+    return Math.min(entries.size(), MAX_FINDINGS);
   }
 
   private int pages() {
@@ -93,127 +90,67 @@ public final class HtmlReport {
   }
 
   private void page(int page, Html html) throws IOException {
-    int first = page * A_PAGE;
-    List<RaceGroup> here = groups.subList(first, Math.min(shown(), first + A_PAGE));
-    List<RaceGroup> open = RaceGroup.of(run.findings().stream().filter(policy::fails).toList());
-    int failed = run.openFailures().size();
-    int rows = (int) run.rowRaces().stream().filter(policy::fails).count();
-    html.begin(
-        "Redflag: "
-            + (failed == 0 ? "" : Plural.of(failed, "failed schedule") + ", ")
-            + (rows == 0 ? "" : RowText.count(rows) + ", ")
-            + (run.isScanOnly()
-                ? Plural.of(run.openCandidates().size(), "candidate")
-                : RaceSummary.count(open)));
-    html.markup("<p>")
-        .text("Redflag " + run.tool().version() + ", detector " + run.tool().detector());
-    html.text(", JVM " + run.tool().jdk() + ".").markup("</p>\n");
-    if (shown() < groups.size()) {
+    VerdictSection verdict = new VerdictSection(run, policy, entries);
+    html.begin(verdict.title());
+    verdict.write(html);
+    writeNavigation(page, html);
+    html.markup("</header>\n<main>\n<h2 id=\"results\">Results</h2>\n");
+    if (shown() < entries.size()) {
       html.element(
           "p",
           "The pages show the "
               + shown()
               + " most important of "
-              + groups.size()
-              + " races; redflag.json has all.");
+              + entries.size()
+              + " results; redflag.json has all.");
     }
-    if (page == 0 && digest != null) {
-      DigestSection.write(digest, this::link, html);
-    }
-    if (page == 0) {
-      Totals.write(run, open, html);
-    }
-    navigation(page, html);
-    html.markup("</header>\n<main>\n");
-    NoticeSection.write(run, html);
-    if (page == 0) {
-      RowSection.writeAll(run.rehearsals(), sources, html);
-    }
-    boolean schedulesFirst = page == 0 && failed > 0;
-    if (schedulesFirst) {
-      FailureSection.writeAll(run, sources, html);
-    }
-    html.markup("<h2 id=\"races\">Data races</h2>\n");
-    if (groups.isEmpty()) {
-      html.element(
-          "p",
-          run.isScanOnly()
-              ? "No code ran. Only a run can find a data race."
-              : "No data race was found in the code that ran and was checked.");
+    int first = page * A_PAGE;
+    if (entries.isEmpty()) {
+      html.element("p", "None.");
     } else {
-      html.element("p", Plural.of(run.open(), "finding") + ", grouped by variable or object.");
-      if (page == 0) {
-        overview.write(html, this::link);
-      }
-      filter(here, html);
-    }
-    FindingSection section = new FindingSection(html, sources);
-    for (int i = 0; i < here.size(); i++) {
-      section.write(here.get(i), first + i + 1, overview.keysOf(here.get(i)));
-    }
-    if (page == 0 && !schedulesFirst) {
-      FailureSection.writeAll(run, sources, html);
-    }
-    if (page == 0 && run.exploration() != null) {
-      ExploredTestsTable.write(run.exploration().tests(), html);
+      new ResultList(
+              html, sources, digest == null ? Map.of() : digest.commands(), id -> linkTo(id, page))
+          .write(entries.subList(first, Math.min(shown(), first + A_PAGE)), first + 1);
     }
     if (page == 0) {
-      new SharingSection(sources, html).write(run.coverage().sharing(), run.scan());
+      NoticeSection.write(run, digest, html);
+      writeChecked(html);
     }
-    html.markup("</main>\n").end(!groups.isEmpty() || !run.failures().isEmpty());
+    html.element(
+        "p",
+        "Redflag %s, detector %s, JVM %s."
+            .formatted(run.tool().version(), run.tool().detector(), run.tool().jdk()));
+    html.markup("</main>\n").end(!entries.isEmpty());
   }
 
-  private String link(String id) {
-    return groups.stream()
-        .filter(group -> group.findings().stream().anyMatch(finding -> finding.id().equals(id)))
-        .findFirst()
-        .map(this::link)
-        .orElse("#" + id);
+  /** An answer counts the tests of all steps in one way, so the sections then add no counts. */
+  private void writeChecked(Html html) throws IOException {
+    html.markup("<h2 id=\"checked\">Checked</h2>\n");
+    if (digest != null) {
+      html.list(digest.checked());
+    }
+    RowSection.write(run.rehearsals(), digest == null, html);
+    FailureSection.write(run.exploration(), digest == null, html);
+    new SharingSection(sources, html).write(run.coverage().sharing(), run.scan(), digest == null);
   }
 
-  private String link(RaceGroup group) {
-    int page = Math.min(positions.get(group) / A_PAGE, pages() - 1);
-    return (page == 0 ? "" : name(page)) + "#" + group.findings().get(0).id();
+  private String linkTo(String id, int from) {
+    int page = pagesById.getOrDefault(id, from);
+    return (page == from ? "" : name(page)) + "#" + id;
   }
 
-  private void navigation(int page, Html html) throws IOException {
-    html.markup("<nav aria-label=\"pages\">");
+  private void writeNavigation(int page, Html html) throws IOException {
+    html.markup("<nav aria-label=\"sections\">");
     for (int i = 0; pages() > 1 && i < pages(); i++) {
-      String label = "races " + (i * A_PAGE + 1) + " to ";
-      label += Math.min(shown(), (i + 1) * A_PAGE);
-      if (i == page) {
-        html.markup("<b aria-current=\"page\">").text(label).markup("</b> · ");
-      } else {
-        html.markup("<a href=\"" + name(i) + "\">").text(label).markup("</a> · ");
-      }
-    }
-    html.markup("<a href=\"" + COVERAGE + "\">Coverage and blind spots</a></nav>\n");
-  }
-
-  private static void filter(List<RaceGroup> here, Html html) throws IOException {
-    html.markup("<form id=\"filter\" class=\"filter\" role=\"search\" hidden>\n");
-    html.markup("<label>Variable, method, test or id <input name=\"words\" type=\"search\">");
-    html.markup("</label>\n<label>Pattern <select name=\"class\"><option value=\"\">all</option>");
-    Set<String> classes = new LinkedHashSet<>();
-    for (RaceGroup group : here) {
-      classes.add(group.findings().get(0).raceClass().key());
-    }
-    for (String key : classes) {
-      html.markup("<option>" + key + "</option>");
-    }
-    html.markup("</select></label>\n<label>Rank <select name=\"rank\">");
-    html.markup("<option value=\"0\">all</option>");
-    for (int first : new int[] {1, 10, 100}) {
-      html.markup("<option value=\"" + first + "\">first " + first + "</option>");
-    }
-    html.markup("</select></label>\n");
-    for (String state : new String[] {"new", "known", "suppressed"}) {
+      String label = "results " + (i * A_PAGE + 1) + " to " + Math.min(shown(), (i + 1) * A_PAGE);
       html.markup(
-          "<label class=\"check\"><input name=\"" + state + "\" type=\"checkbox\" checked> ");
-      html.markup(state + "</label>\n");
+          i == page
+              ? "<b aria-current=\"page\">" + label + "</b> · "
+              : "<a href=\"" + name(i) + "\">" + label + "</a> · ");
     }
-    html.markup("<button type=\"reset\">Show all</button>\n<output id=\"shown\"></output>\n");
-    html.markup("<small>Keys: / filter, j next, k previous, Enter open, e open all, Esc reset");
-    html.markup("</small>\n</form>\n");
+    String start = "<a href=\"" + (page == 0 ? "" : INDEX);
+    html.markup(start + "#notes\">" + NoticeSection.titleOf(digest) + "</a> · ");
+    html.markup(start + "#checked\">Checked</a> · ");
+    html.markup("<a href=\"" + COVERAGE + "\">Coverage and blind spots</a></nav>\n");
   }
 }

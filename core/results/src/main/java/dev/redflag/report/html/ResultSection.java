@@ -9,27 +9,29 @@ import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.Description;
 import dev.redflag.report.text.FailureText;
+import dev.redflag.report.text.ScanText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Draws one result. An interleaving is a table with one lane per thread, in which time runs
- * downwards. {@link FindingSection} draws the findings, which come in groups and can be filtered.
+ * Draws the body of an entry. An interleaving is a table with one lane per thread, in which time
+ * runs downwards. {@link FindingSection} draws the findings.
  */
 @NullMarked
-record ResultSection(SourceRoots sources, Html html) {
+record ResultSection(SourceRoots sources, Html html, UnaryOperator<String> links) {
   private static final int SOURCE_CONTEXT = 2;
+  private static final Pattern REPLAY = Pattern.compile("(Replay[^:]*:) (.*)");
 
   void write(Result result) throws IOException {
     Description description = Description.of(result);
-    boolean isOpen = !result.suppressed() && result.weight() == Result.Weight.FAILS;
-    String style = result.family() == Result.Family.CANDIDATE ? "untested" : "failure";
-    html.markup("<details class=\"" + style + "\" id=\"").text(result.id());
-    html.markup(isOpen ? "\" open>\n" : "\">\n");
-    html.element("summary", description.title() + statusOf(result));
-    html.markup("<div class=\"body\">\n");
+    if (result.suppressed() && !Finding.BASELINE.equals(result.suppression())) {
+      html.element("p", "Covered by the suppression " + result.suppression() + ".");
+    }
     for (String fact : description.facts()) {
       html.element("p", fact);
     }
@@ -39,28 +41,38 @@ record ResultSection(SourceRoots sources, Html html) {
       writeLanes(result.interleaving());
     }
     for (Description.Paragraph paragraph : description.body()) {
-      writeParagraph(paragraph, description.sentence());
+      writeParagraph(paragraph, description);
     }
     if (result instanceof Candidate candidate && candidate.provedBy() == null) {
       html.element("pre", TestOutline.of(candidate));
     }
-    html.markup("</div></details>\n");
   }
 
-  private static String statusOf(Result result) {
-    String certainty = result.confidence() == Finding.Confidence.SUSPECTED ? ", suspected" : "";
-    if (result instanceof Candidate candidate) {
-      certainty = candidate.provedBy() == null ? ", not proved" : ", proved";
+  private void writeSentence(String sentence, Description description) throws IOException {
+    Matcher replay = REPLAY.matcher(sentence);
+    if (replay.matches()) {
+      html.command(replay.group(1), replay.group(2));
+    } else if (description.result() instanceof Candidate candidate
+        && candidate.provedBy() != null
+        && sentence.equals(ScanText.status(candidate))) {
+      html.markup("<p><a href=\"")
+          .text(links.apply(candidate.provedBy()))
+          .markup("\">")
+          .text(sentence)
+          .markup("</a></p>\n");
+    } else {
+      html.markup(sentence.endsWith(description.sentence()) ? "<p class=\"bad\">" : "<p>")
+          .text(sentence)
+          .markup("</p>\n");
     }
-    return certainty + (result.suppressed() ? ", suppressed by " + result.suppression() : "");
   }
 
-  private void writeParagraph(Description.Paragraph paragraph, String outcome) throws IOException {
+  private void writeParagraph(Description.Paragraph paragraph, Description description)
+      throws IOException {
     List<String> lines = paragraph.lines().stream().dropWhile(String::isEmpty).toList();
     if (!paragraph.isVerbatim()) {
       for (String sentence : lines) {
-        html.markup(sentence.endsWith(outcome) ? "<p class=\"outcome\">" : "<p>");
-        html.text(sentence).markup("</p>\n");
+        writeSentence(sentence, description);
       }
     } else if (!lines.isEmpty()) {
       html.element("pre", String.join("\n", lines));

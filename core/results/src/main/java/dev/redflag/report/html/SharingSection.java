@@ -2,14 +2,12 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Sharing.ProjectClass;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.ScanText;
 import dev.redflag.report.text.SharingText;
-import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,26 +30,26 @@ final class SharingSection {
     this.html = html;
   }
 
-  void write(@Nullable Sharing sharing, @Nullable Scan scan) throws IOException {
+  void write(@Nullable Sharing sharing, @Nullable Scan scan, boolean withCounts)
+      throws IOException {
     if (sharing != null && sharing.twins() != null) {
-      new TwinsSection(html).write(sharing.twins());
+      new TwinsSection(html).write(sharing.twins(), withCounts);
     }
-    html.markup("<h2 id=\"sharing\">Sharing</h2>\n");
+    html.markup("<h3 id=\"sharing\">Sharing</h3>\n");
     html.element(
         "p", "A race can be found only in code that two threads ran. " + SharingText.of(sharing));
     List<ProjectClass> untested = new ArrayList<>(sharing == null ? List.of() : sharing.untested());
     if (scan != null) {
-      html.element("h3", "What was not tested");
       for (String remark : ScanText.remarks(scan, HtmlReport.A_PAGE)) {
         html.element("p", "Scan: " + remark);
       }
-      writeCandidates(scan);
       untested.removeIf(
           type ->
               scan.open().stream()
                   .anyMatch(candidate -> candidate.className().equals(type.name())));
-    } else if (!untested.isEmpty()) {
-      html.element("h3", "Written for several threads, but never shared");
+    }
+    if (!untested.isEmpty()) {
+      html.element("h4", "Written for several threads, but never shared");
     }
     for (ProjectClass type : untested) {
       writeUntested(type);
@@ -59,7 +57,7 @@ final class SharingSection {
     if (sharing == null || sharing.classes().isEmpty()) {
       return;
     }
-    html.element("h3", "Classes by package");
+    html.element("h4", "Classes by package");
     Map<String, List<ProjectClass>> packages = new TreeMap<>();
     for (ProjectClass type : sharing.classes()) {
       String name = type.name().substring(0, Math.max(0, type.name().lastIndexOf('.')));
@@ -68,24 +66,6 @@ final class SharingSection {
     for (Map.Entry<String, List<ProjectClass>> entry : packages.entrySet()) {
       writePackage(entry.getKey(), entry.getValue());
     }
-  }
-
-  private void writeCandidates(Scan scan) throws IOException {
-    for (Candidate candidate : scan.likely()) {
-      new ResultSection(sources, html).write(candidate);
-    }
-    List<Candidate> others =
-        scan.candidates().stream().filter(one -> one.suppressed() || !one.isLikely()).toList();
-    if (others.isEmpty()) {
-      return;
-    }
-    html.markup("<details class=\"package\"><summary>")
-        .text(Plural.of(others.size(), "less likely or suppressed candidate"))
-        .markup("</summary>\n");
-    for (Candidate candidate : others) {
-      new ResultSection(sources, html).write(candidate);
-    }
-    html.markup("</details>\n");
   }
 
   private void writeUntested(ProjectClass type) throws IOException {

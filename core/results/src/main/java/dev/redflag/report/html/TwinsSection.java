@@ -8,9 +8,11 @@ import org.jspecify.annotations.NullMarked;
 /** Shows which tests did not run as twins to their end, and which races were dropped. */
 @NullMarked
 record TwinsSection(Html html) {
-  void write(Twinning twins) throws IOException {
-    html.markup("<h2 id=\"twins\">Twins</h2>\n");
-    html.element("p", TwinsText.of(twins));
+  void write(Twinning twins, boolean withCounts) throws IOException {
+    html.markup("<h3 id=\"twins\">Twins</h3>\n");
+    if (withCounts) {
+      html.element("p", TwinsText.of(twins));
+    }
     if (!twins.failedAssertions().isEmpty()) {
       html.element("p", TwinsText.ofFailedAssertions(twins));
     }

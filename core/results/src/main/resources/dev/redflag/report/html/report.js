@@ -1,167 +1,106 @@
 "use strict";
-document.addEventListener("click", function (event) {
-  var link = event.target.closest(".rows a");
-  if (link) {
-    document.getElementById(link.getAttribute("href").substring(1)).open = true;
-  }
-});
-(function () {
-  var findings = Array.prototype.slice.call(document.querySelectorAll("details.finding"));
-  var form = document.getElementById("filter");
-  var current = null;
-  var row = null; // the link in the overview that restricts the list
-  var shown = document.getElementById("shown");
-  if (!form) {
-    return;
-  }
+(() => {
+  const results = [...document.querySelectorAll(".result")];
+  const form = document.getElementById("filter");
+  const {words, kind, status} = form.elements;
+  const texts = new Map();
 
-  function field(name) {
-    return form.elements[name];
-  }
+  const visible = () => results.filter(result => !result.hidden);
+  const focus = result => result?.querySelector("summary").focus();
 
-  function matches(finding) {
-    var words = field("words").value.toLowerCase().split(/\s+/);
-    var text = finding.getAttribute("data-text").toLowerCase();
-    for (var i = 0; i < words.length; i++) {
-      if (text.indexOf(words[i]) < 0) {
-        return false;
-      }
+  function textOf(result) {
+    if (!texts.has(result)) {
+      texts.set(result, result.textContent.toLowerCase());
     }
-    var ofClass = field("class").value;
-    var first = Number(field("rank").value);
-    if (row && finding.getAttribute("data-rows").indexOf(" " + row.getAttribute("data-row") + " ") < 0) {
-      return false;
-    }
-    return (ofClass === "" || finding.getAttribute("data-class") === ofClass)
-      && (first === 0 || Number(finding.getAttribute("data-rank")) <= first)
-      && field(finding.getAttribute("data-state")).checked;
+    return texts.get(result);
   }
 
   function filter() {
-    var count = 0;
-    findings.forEach(function (finding) {
-      finding.hidden = !matches(finding);
-      count += finding.hidden ? 0 : 1;
-    });
-    shown.textContent = count + " of " + findings.length + " shown" + (row ? " for " + row.textContent : "");
-  }
-
-  function selectRow(link) {
-    if (row) {
-      row.removeAttribute("aria-current");
+    const wanted = words.value.toLowerCase().split(/\s+/).filter(word => word);
+    for (const result of results) {
+      result.hidden = !(wanted.every(word => textOf(result).includes(word))
+        && ["", result.dataset.kind].includes(kind.value)
+        && ["", result.dataset.status].includes(status.value));
     }
-    row = link;
-    if (row) {
-      row.setAttribute("aria-current", "true");
+    document.getElementById("shown").textContent = `${visible().length} of ${results.length} shown`;
+  }
+
+  function showOnly(wantedStatus) {
+    words.value = kind.value = "";
+    status.value = wantedStatus;
+    filter();
+  }
+
+  function reveal(id) {
+    const target = document.getElementById(id);
+    const result = target?.closest(".result");
+    if (result) {
+      if (result.hidden) {
+        showOnly("");
+      }
+      result.open = target.open = true;
+      target.scrollIntoView();
+      focus(target);
     }
-  }
-
-  function clickRow(event) {
-    var link = event.target;
-    if (link.hasAttribute("data-row") && link.getAttribute("href").charAt(0) === "#") {
-      event.preventDefault();
-      selectRow(link === row ? null : link);
-      filter();
-    }
-  }
-
-  function visible() {
-    return findings.filter(function (finding) {
-      return !finding.hidden;
-    });
-  }
-
-  function summary(finding) {
-    return finding.querySelector("summary");
-  }
-
-  function go(finding) {
-    if (current) {
-      current.classList.remove("current");
-    }
-    current = finding;
-    current.classList.add("current");
-    summary(current).focus();
+    return Boolean(result);
   }
 
   function move(step) {
-    var list = visible();
-    var at = list.indexOf(current);
-    if (list.length === 0) {
-      return;
-    }
-    var next = at < 0 ? (step > 0 ? 0 : list.length - 1) : at + step;
-    if (next >= 0 && next < list.length) {
-      go(list[next]);
+    const list = visible();
+    const at = list.indexOf(document.activeElement.closest(".result"));
+    focus(at < 0 ? list.at(step > 0 ? 0 : -1) : list[at + step]);
+  }
+
+  function close() {
+    const result = document.activeElement.closest(".result");
+    if (result?.open) {
+      result.open = false;
+      focus(result);
+    } else {
+      showOnly("");
     }
   }
 
   function toggleAll() {
-    var list = visible();
-    var open = list.some(function (finding) {
-      return !finding.open;
-    });
-    list.forEach(function (finding) {
-      finding.open = open;
-    });
+    const open = visible().some(result => !result.open);
+    visible().forEach(result => result.open = open);
   }
 
-  function show() {
-    var id = window.location.hash.substring(1);
-    var target = id === "" ? null : document.getElementById(id);
-    if (target && target.classList.contains("other")) {
-      target.open = true;
-      target = target.parentNode;
-    }
-    if (target && target.classList.contains("finding")) {
-      if (target.hidden) {
-        form.reset();
-        filter();
-      }
-      target.open = true;
-      target.scrollIntoView();
-      go(target);
-    }
+  function copy(button) {
+    getSelection().selectAllChildren(button.previousElementSibling);
+    button.textContent = document.execCommand("copy") ? "Copied" : "Selected";
   }
 
-  function key(event) {
-    var typing = event.target.tagName === "SELECT" || event.target.type === "search";
-    if (event.ctrlKey || event.metaKey || event.altKey) {
-      return;
+  document.addEventListener("keydown", event => {
+    const inForm = {Escape: close, Enter: event.target === words ? () => focus(visible()[0]) : null};
+    const inList = {Escape: close, "/": () => words.focus(), j: () => move(1), k: () => move(-1), e: toggleAll};
+    const action = (event.target.matches("input, select") ? inForm : inList)[event.key];
+    if (action && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      event.preventDefault();
+      action();
     }
-    if (event.key === "Escape" && typing) {
-      form.reset();
-      filter();
-      event.target.blur();
-    } else if (typing) {
-      return;
-    } else if (event.key === "/") {
-      field("words").focus();
-    } else if (event.key === "j") {
-      move(1);
-    } else if (event.key === "k") {
-      move(-1);
-    } else if (event.key === "e") {
-      toggleAll();
-    } else {
-      return;
+  });
+  document.addEventListener("click", event => {
+    const link = event.target.closest("a[href^='#']");
+    if (event.target.matches(".command button")) {
+      copy(event.target);
+    } else if (link?.dataset.status) {
+      event.preventDefault();
+      showOnly(link.dataset.status);
+      focus(visible()[0]);
+    } else if (link && reveal(link.hash.substring(1))) {
+      event.preventDefault(); // The browser would take the focus from the result.
+      history.pushState(null, "", link.hash);
     }
-    event.preventDefault();
-  }
-
-  form.hidden = false;
+  });
   form.addEventListener("input", filter);
   form.addEventListener("change", filter);
-  form.addEventListener("submit", function (event) {
-    event.preventDefault();
-  });
-  document.addEventListener("click", clickRow);
-  form.addEventListener("reset", function () {
-    selectRow(null);
-    window.setTimeout(filter, 0);
-  });
-  document.addEventListener("keydown", key);
-  window.addEventListener("hashchange", show);
+  form.addEventListener("submit", event => event.preventDefault());
+  form.addEventListener("reset", () => showOnly(""));
+  for (const type of ["load", "hashchange"]) {
+    addEventListener(type, () => reveal(location.hash.substring(1)));
+  }
+
+  document.querySelectorAll("#filter, .command button").forEach(control => control.hidden = false);
   filter();
-  show();
 })();

@@ -3,285 +3,283 @@ package dev.redflag.report.html;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.report.Samples;
-import dev.redflag.report.source.SourceRoots;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 
-/** The page in Chromium, where it is installed. */
+/**
+ * Uses the report of a failed deep run in Chromium, with real keys and clicks. It needs
+ * chromedriver.
+ */
 class BrowserTest {
-  private static final List<String> NAMES =
-      List.of("chromium", "chromium-browser", "google-chrome");
+  private static final String FAILURE = DeepSample.FAILURE;
+  private static final String FIELD = Samples.field().id();
+  private static final String KNOWN = Samples.object().id();
+  private static final String ELEMENT = Samples.element().id();
+  private static final String LIKELY = DeepSample.LIKELY.id();
+  private static final String PROVED = DeepSample.PROVED.id();
 
-  @TempDir Path folder;
+  @TempDir static Path directory;
+  private static ChromeDriver browser;
 
-  private static Path browser() {
-    List<Path> path =
-        Arrays.stream(
-                Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator))
-            .map(Path::of)
-            .toList();
-    return NAMES.stream()
-        .flatMap(name -> path.stream().map(folder -> folder.resolve(name)))
-        .filter(Files::isExecutable)
-        .findFirst()
-        .orElse(null);
+  private static Optional<File> find(String... names) {
+    return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+        .flatMap(entry -> Stream.of(names).map(name -> new File(entry, name)))
+        .filter(File::canExecute)
+        .findFirst();
   }
 
-  @Test
-  void suppressedFindingsStartCollapsed() throws Exception {
-    var suppressed = Samples.run().findings().stream().filter(f -> f.suppressed()).toList();
-    HtmlReport.write(
-        Samples.run().withFindings(suppressed), FailurePolicy.ALL, SourceRoots.NONE, folder);
-    assertThat(folder.resolve("index.html"))
-        .content()
-        .contains("<details class=\"finding\"")
-        .doesNotContainPattern("<details class=\"finding\"[^>]* open>");
+  @BeforeAll
+  static void start() throws IOException {
+    Optional<File> driver = find("chromedriver");
+    Optional<File> chromium = find("chromium", "chromium-browser", "google-chrome");
+    assumeTrue(driver.isPresent() && chromium.isPresent(), "needs Chromium and chromedriver");
+    DeepSample.writeReport(directory);
+    ChromeOptions options = new ChromeOptions().setBinary(chromium.get());
+    options.addArguments(
+        "--headless",
+        "--no-sandbox",
+        "--disable-gpu",
+        "--disable-dev-shm-usage",
+        "--disable-component-update",
+        "--host-resolver-rules=MAP * ~NOTFOUND");
+    browser =
+        new ChromeDriver(
+            new ChromeDriverService.Builder().usingDriverExecutable(driver.get()).build(), options);
   }
 
-  @Test
-  void loadsFromDiskAndRunsItsScript() throws Exception {
-    HtmlReport.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
-    assertThat(dom("index.html#" + Samples.object().id()))
-        .contains("3 of 3 shown")
-        .containsPattern("id=\"" + Samples.object().id() + "\"[^>]* open=");
-  }
-
-  /** The picture, long names and stacks included, needs no scrolling to the side on a phone. */
-  @Test
-  void isReadOnAPhone() throws Exception {
-    JsonObject seen = seen(360);
-    assertThat(seen.get("window").getAsInt()).isEqualTo(360);
-    assertThat(seen.get("excess").getAsInt()).isZero();
-    assertThat(seen.get("columns").getAsInt()).as("stacks side by side").isEqualTo(1);
-    isUsedByKeyboard(seen);
-  }
-
-  @Test
-  void longNamesDoNotWidenThePageOnAPhone() throws Exception {
-    HtmlReport.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
-    String probe =
-        """
-        <script>
-        document.querySelectorAll('details').forEach(part => part.open = true);
-        document.querySelectorAll('p, h3, li, summary, td:first-child')
-            .forEach(part => part.append(' ' + 'org.springframework.'.repeat(6)));
-        const page = document.documentElement;
-        parent.postMessage(JSON.stringify({excess: page.scrollWidth - page.clientWidth}), '*');
-        </script>
-        """;
-    assertThat(seenInFrame(400, probe).get("excess").getAsInt()).isZero();
-  }
-
-  @Test
-  void isReadOnAWideScreenInLightAndDark() throws Exception {
-    JsonObject light = seen(1200, "--blink-settings=preferredColorScheme=1");
-    JsonObject dark = seen(1200, "--blink-settings=preferredColorScheme=0");
-    assertThat(light.get("columns").getAsInt()).as("stacks side by side").isEqualTo(2);
-    int[] onLight = brightness(light);
-    int[] onDark = brightness(dark);
-    assertThat(onLight[1] - onLight[0]).as("dark text on light").isGreaterThan(150);
-    assertThat(onDark[0] - onDark[1]).as("light text on dark").isGreaterThan(150);
-    isUsedByKeyboard(dark);
-  }
-
-  @Test
-  void aFailureShowsSourceLinesInLanesAndLibraryStepsOnAClick(@TempDir Path sources)
-      throws Exception {
-    Files.createDirectories(sources.resolve("a"));
-    Files.writeString(
-        sources.resolve("a/Coupons.java"), "if (used.contains(code)) {\n  used.add(code);\n");
-    List<Result.Step> steps =
-        List.of(
-            new Result.Step(
-                1,
-                "one",
-                "calls Cache.contains",
-                "a.Coupons.redeem(Coupons.java:1)",
-                false,
-                2,
-                List.of("Cache.get:3 reads Cache.table", "Cache.get:4 enters a monitor"),
-                null,
-                List.of()),
-            new Result.Step(
-                2,
-                "two",
-                "calls Cache.add",
-                "a.Coupons.redeem(Coupons.java:2)",
-                true,
-                0,
-                List.of(),
-                null,
-                List.of()));
-    Failure failure =
-        new Failure(
-            "f1",
-            Failure.Kind.EXCEPTION,
-            "a.T#t",
-            "it throws",
-            "",
-            List.of(),
-            null,
-            false,
-            steps,
-            List.of(),
-            null,
-            List.of(),
-            List.of(),
-            false,
-            Failure.Names.NONE,
-            null);
-    ExploredTest test =
-        new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null, null);
-    HtmlReport.write(
-        Samples.run().withExploration(Exploration.of(test, 1, List.of(failure), Map.of())),
-        FailurePolicy.ALL,
-        SourceRoots.of(List.of(sources)),
-        folder);
-    String probe =
-        """
-        <script>
-        const cells = [...document.querySelectorAll('.lanes .step')];
-        const library = cells[0].querySelector('pre');
-        const before = library.checkVisibility();
-        cells[0].querySelector('summary').click();
-        const lefts = cells.map(cell => cell.getBoundingClientRect().left);
-        document.title = ['seen', before, library.checkVisibility(), lefts[0] < lefts[1],
-            cells[1].querySelector('code').innerText,
-            document.querySelector('.critical').innerText.trim(),
-            document.querySelector('.explored td').innerText].join('|');
-        </script>
-        """;
-    Files.writeString(
-        folder.resolve("probed.html"),
-        Files.readString(folder.resolve("index.html")).replace("</body>", probe + "</body>"));
-    assertThat(folder.resolve("index.html"))
-        .content()
-        .containsSubsequence("class=\"failure\"", "class=\"finding\"", "class=\"explored\"");
-    assertThat(dom("probed.html"))
-        .contains("seen|false|true|true|used.add(code);|the failure depends on this switch|a.T#t");
-
-    String onAPhone =
-        """
-        <script>
-        const right = selector => Math.max(...[...document.querySelectorAll(selector)]
-            .map(cell => cell.getBoundingClientRect().right));
-        parent.postMessage(JSON.stringify({
-            steps: right('.lanes .step'),
-            name: document.querySelector('.explored td').getBoundingClientRect().width}), '*');
-        </script>
-        """;
-    JsonObject seen = seenInFrame(400, onAPhone);
-    assertThat(seen.get("steps").getAsDouble()).as("right edge of the steps").isLessThan(400);
-    assertThat(seen.get("name").getAsDouble()).as("room for a test's name").isGreaterThan(300);
-  }
-
-  private static void isUsedByKeyboard(JsonObject seen) {
-    assertThat(seen.get("atFirst").getAsString()).isEqualTo("3 of 3 shown");
-    assertThat(seen.get("open").getAsInt()).as("open at first").isEqualTo(1);
-    assertThat(seen.get("unfolded").getAsInt()).as("open after e").isEqualTo(3);
-    assertThat(seen.get("folded").getAsInt()).as("folded after e e").isEqualTo(3);
-    assertThat(seen.get("current").getAsString()).isEqualTo(Samples.object().id());
-    assertThat(seen.get("focused").getAsString()).isEqualTo(Samples.object().id());
-    assertThat(seen.get("filtered").getAsString()).isEqualTo("1 of 3 shown");
-    assertThat(seen.get("reset").getAsString()).isEqualTo("3 of 3 shown");
-  }
-
-  /** Of the text and of what it stands on, from 0 to 255. */
-  private static int[] brightness(JsonObject seen) {
-    return Arrays.stream(seen.get("colors").getAsString().split(" on "))
-        .mapToInt(
-            color ->
-                Pattern.compile("\\d+")
-                        .matcher(color)
-                        .results()
-                        .limit(3)
-                        .mapToInt(part -> Integer.parseInt(part.group()))
-                        .sum()
-                    / 3)
-        .toArray();
-  }
-
-  /** What a script sees that is added to the page, in a frame of that width. */
-  private JsonObject seen(int width, String... options) throws Exception {
-    HtmlReport.write(Samples.run(), FailurePolicy.ALL, SourceRoots.NONE, folder);
-    return seenInFrame(width, resource("probe.html"), options);
-  }
-
-  private JsonObject seenInFrame(int width, String probe, String... options) throws Exception {
-    String page = Files.readString(folder.resolve("index.html"));
-    Files.writeString(folder.resolve("probed.html"), page.replace("</body>", probe + "</body>"));
-    Files.writeString(
-        folder.resolve("frame.html"),
-        resource("frame.html").replace("WIDTH", Integer.toString(width)));
-    String dom = dom("frame.html", options);
-    int from = dom.indexOf('{', dom.indexOf("<pre"));
-    assertThat(from).as(dom).isPositive();
-    return JsonParser.parseString(dom.substring(from, dom.indexOf("</pre>", from)))
-        .getAsJsonObject();
-  }
-
-  private static String resource(String name) throws IOException {
-    try (InputStream in = BrowserTest.class.getResourceAsStream(name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+  @AfterAll
+  static void stop() {
+    if (browser != null) {
+      browser.quit();
     }
   }
 
-  /** The page as the browser has it in the end; what its console says fails. */
-  private String dom(String page, String... options) throws Exception {
-    Path browser = browser();
-    assumeTrue(browser != null, "no Chromium is installed");
-    Path out = folder.resolve("out");
-    Path err = folder.resolve("err");
-    List<String> command = new ArrayList<>();
-    command.add(browser.toString());
-    command.addAll(
-        List.of(
-            "--headless",
-            "--no-sandbox",
-            "--disable-gpu",
-            "--disable-quic",
-            "--no-first-run",
-            "--disable-background-networking",
-            "--disable-component-update",
-            "--disable-sync",
-            "--enable-logging=stderr",
-            "--virtual-time-budget=5000",
-            "--user-data-dir=" + folder.resolve("profile"),
-            "--window-size=1400,1000"));
-    command.addAll(List.of(options));
-    command.add("--dump-dom");
-    command.add(folder.toUri() + page);
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
-    builder.environment().put("HOME", folder.toString());
-    Process process = builder.start();
-    try {
-      assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-    } finally {
-      process.destroyForcibly();
+  @BeforeEach
+  void openWide() {
+    resize(1200);
+    open("");
+  }
+
+  @AfterEach
+  void theScriptHasNoErrors() {
+    assertThat(browser.manage().logs().get("browser").getAll()).isEmpty();
+  }
+
+  private static void open(String fragment) {
+    browser.get("about:blank");
+    browser.get(directory.resolve("index.html").toUri() + fragment);
+  }
+
+  private static void resize(int width) {
+    browser.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  private static WebElement one(String selector) {
+    return browser.findElement(By.cssSelector(selector));
+  }
+
+  private static List<String> texts(String selector) {
+    return browser.findElements(By.cssSelector(selector)).stream()
+        .map(WebElement::getText)
+        .toList();
+  }
+
+  private static List<String> ids(String selector) {
+    return browser.findElements(By.cssSelector(selector)).stream()
+        .map(each -> each.getDomAttribute("id"))
+        .toList();
+  }
+
+  private static List<String> shown() {
+    return ids(".result:not([hidden])");
+  }
+
+  private static List<String> opened() {
+    return ids(".result[open]");
+  }
+
+  private static Object focused() {
+    return browser.executeScript("return document.activeElement.closest('.result')?.id");
+  }
+
+  private static void press(CharSequence... keys) {
+    new Actions(browser).sendKeys(keys).perform();
+  }
+
+  @Test
+  void theFirstScreenHasTheVerdictTheTotalsTheSearchAndTheEntriesOfTheConsole() {
+    assertThat(one("h1").getText()).isEqualTo("Redflag: 1 data race, 1 failed schedule");
+    assertThat(one("#verdict").getText()).isEqualTo("This run fails, because a schedule failed.");
+    assertThat(shown()).containsExactly(FIELD, FAILURE, ELEMENT, LIKELY, PROVED, KNOWN);
+    assertThat(texts(".result > summary").get(1)).startsWith("2. Harm shown: a.T#t");
+    assertThat(one("[id='" + FAILURE + "']").getRect().getY()).isLessThan(700);
+  }
+
+  @Test
+  void allCountsAgreeAndOnlyWhatFailsTheRunIsRed() {
+    assertThat(texts(".headline b")).containsExactly("2", "1", "1", "1", "1");
+    assertThat(one("#shown").getText()).isEqualTo("6 of 6 shown");
+    assertThat(ids(".result:has(> summary .bad)")).containsExactly(FIELD, FAILURE);
+    assertThat(one("main").getText())
+        .contains("Exploration finished 1 of 132 tests.")
+        .doesNotContain("explored 1 of");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "f1f1f1f1, 1",
+    "Coupons.redeem, 1",
+    "Shelf.TITLES, 1",
+    "TELLER-1 balance proved race, 1",
+    "a/Shelf.java, 2",
+    "lost-update Shelf.lent, 1",
+    "nowhere, 0"
+  })
+  void theSearchFindsEveryKindOfResult(String words, int count) {
+    press("/", words);
+    assertThat(shown()).hasSize(count);
+    assertThat(one("#shown").getText()).isEqualTo(count + " of 6 shown");
+  }
+
+  @Test
+  void aTileAndTheListsSelectByStatusAndKind() {
+    one(".headline [data-status='likely']").click();
+    assertThat(shown()).containsExactly(LIKELY);
+    one("button[type='reset']").click();
+    one("select[name='kind']").sendKeys("data");
+    assertThat(shown()).containsExactly(FIELD, ELEMENT, KNOWN);
+    one("select[name='status']").sendKeys("known");
+    assertThat(shown()).containsExactly(KNOWN);
+  }
+
+  @Test
+  void theKeyboardAloneSearchesMovesOpensAndCloses() {
+    press("/", "shelf", Keys.ENTER, "j");
+    assertThat(one("input").getDomProperty("value")).isEqualTo("shelf");
+    assertThat(focused()).isEqualTo(PROVED);
+    press("k", Keys.ENTER);
+    assertThat(opened()).containsExactly(LIKELY);
+    press(Keys.ESCAPE);
+    assertThat(opened()).isEmpty();
+    press(Keys.ESCAPE, "k");
+    assertThat(shown()).hasSize(6);
+    assertThat(focused()).isEqualTo(ELEMENT);
+    press("e");
+    assertThat(opened()).hasSize(6);
+    press("e");
+    assertThat(opened()).isEmpty();
+  }
+
+  @Test
+  void theNextResultIsTheOneAfterThatWhichWasClicked() {
+    one("[id='" + ELEMENT + "'] > summary").click();
+    press("j");
+    assertThat(focused()).isEqualTo(LIKELY);
+  }
+
+  @Test
+  void aResultBeyondTheEntriesHasACommandThatTheKeyboardCopies() {
+    open("#" + ELEMENT);
+    press(Keys.TAB, Keys.ENTER);
+    assertThat(browser.switchTo().activeElement().getText()).isEqualTo("Copied");
+    press("/");
+    new Actions(browser).keyDown(Keys.SHIFT).sendKeys(Keys.INSERT).keyUp(Keys.SHIFT).perform();
+    assertThat(one("input").getDomProperty("value")).isEqualTo(DeepSample.COMMAND);
+  }
+
+  @Test
+  void aLinkOpensItsResultEachTimeAlthoughTheSearchHidesIt() {
+    open("#" + PROVED);
+    assertThat(opened()).containsExactly(PROVED);
+    for (int i = 0; i < 2; i++) {
+      press("/", "Shelf.lent");
+      browser.findElement(By.partialLinkText("Proved by finding")).click();
+      assertThat(ids(".result[open]:not([hidden])")).containsExactly(FIELD, PROVED);
+      assertThat(focused()).isEqualTo(FIELD);
+      press(Keys.ESCAPE);
     }
-    assertThat(Files.readString(err)).doesNotContain("CONSOLE");
-    return Files.readString(out);
+  }
+
+  @Test
+  void theTestsThatWereNotCheckedAreAList() {
+    browser.findElement(By.linkText("Not checked")).click();
+    one("#notes + ul summary").click();
+    assertThat(browser.findElements(By.cssSelector("#notes + ul details li")))
+        .hasSize(131)
+        .last()
+        .extracting(WebElement::getText)
+        .isEqualTo("a.OrdersTest#pays130");
+    assertThat(one("main").getText()).doesNotContain("More notes");
+  }
+
+  @Test
+  void aFailureShowsSourceLinesInLanesAndLibraryStepsOnAClick() {
+    open("#" + FAILURE);
+    List<WebElement> steps = browser.findElements(By.cssSelector(".lanes .step"));
+    assertThat(steps.get(0).getRect().getX()).isLessThan(steps.get(1).getRect().getX());
+    assertThat(steps.get(1).getText()).contains("used.add(code);");
+    assertThat(one(".critical").getText()).contains("the failure depends on this switch");
+    assertThat(steps.get(0).getText()).doesNotContain("Cache.table");
+    one(".lanes summary").click();
+    assertThat(steps.get(0).getText()).contains("Cache.table");
+  }
+
+  @Test
+  void nothingIsCutOffOnAPhone() {
+    browser.executeScript("document.querySelectorAll('details').forEach(part => part.open = true)");
+    assertThat(one(".pair").getCssValue("grid-template-columns")).contains(" ");
+    resize(400);
+    browser.executeScript(
+        "document.querySelectorAll('p, h3, li, summary, td:first-child:not(:empty)').forEach(part => part.append(' ' + 'org.springframework.'.repeat(6)))");
+    assertThat(one(".pair").getCssValue("grid-template-columns")).doesNotContain(" ");
+    assertThat(
+            browser.executeScript(
+                "return [...document.querySelectorAll('body *')].filter(part => part.getBoundingClientRect().right > innerWidth).map(part => part.outerHTML)"))
+        .isEqualTo(List.of());
+    assertThat(one(".threads th:last-child").getRect().getWidth()).isGreaterThan(120);
+    assertThat(one(".explored td").getRect().getWidth()).isGreaterThan(300);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"light, 1", "dark, -1"})
+  void theTextStandsOutInBothColorSchemes(String scheme, int sign) {
+    browser.executeCdpCommand(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    assertThat(sign * (brightness("background-color") - brightness("color"))).isGreaterThan(150);
+  }
+
+  private static int brightness(String property) {
+    return Pattern.compile("\\d+")
+            .matcher(one("body").getCssValue(property))
+            .results()
+            .limit(3)
+            .mapToInt(part -> Integer.parseInt(part.group()))
+            .sum()
+        / 3;
   }
 }

@@ -79,7 +79,7 @@ class HtmlReportTest {
   void aRunWithoutFindingsSaysSo() throws IOException {
     Run samples = Samples.run();
     assertThat(page(new Run(samples.tool(), List.of(), samples.coverage()), "index.html"))
-        .contains("<h1>Redflag: 0 data races</h1>", "No data race was found")
+        .contains("<h1>Redflag: passed</h1>", "This run passes.")
         .doesNotContain("<script");
   }
 
@@ -91,11 +91,11 @@ class HtmlReportTest {
     }
     Run samples = Samples.run();
     String first = page(new Run(samples.tool(), many, samples.coverage()), "index.html");
-    assertThat(first).contains("<a href=\"findings-3.html\">races 2001 to 2001</a>");
-    assertThat(first.split("<details class=\"finding\"", -1)).hasSize(1_001);
+    assertThat(first).contains("<a href=\"findings-3.html\">results 2001 to 2001</a>");
+    assertThat(first.split("<details class=\"result\"", -1)).hasSize(1_001);
     assertThat(Files.readString(folder.resolve("findings-3.html")))
-        .contains("<b aria-current=\"page\">races 2001 to 2001</b>", ">2001. <code>")
-        .contains("<a href=\"index.html\">races 1 to 1000</a>");
+        .contains("<b aria-current=\"page\">results 2001 to 2001</b>", ">2001. <code>")
+        .contains("<a href=\"index.html\">results 1 to 1000</a>");
   }
 
   @Test
@@ -103,21 +103,29 @@ class HtmlReportTest {
     Run samples = Samples.run();
     List<Finding> many = IntStream.range(0, 5_001).mapToObj(i -> on("v" + i)).toList();
     String first = page(new Run(samples.tool(), many, samples.coverage()), "index.html");
-    assertThat(first).contains("The pages show the 5000 most important of 5001 races");
+    assertThat(first).contains("The pages show the 5000 most important of 5001 results");
     assertThat(folder.resolve("findings-5.html")).exists();
     assertThat(folder.resolve("findings-6.html")).doesNotExist();
   }
 
   @Test
-  void longNamesAreBrokenForThePicture() {
-    String name =
-        "read at com.acme.very.deeply.nested.packages.of.names.Account.run(Account.java:12)";
-    assertThat(OrderPicture.wrapped(name))
-        .allSatisfy(line -> assertThat(line.length()).isBetween(1, 43));
-    assertThat(String.join("", OrderPicture.wrapped(name)).replace(" ", ""))
-        .isEqualTo(name.replace(" ", ""));
-    assertThat(OrderPicture.wrapped("a lock")).containsExactly("a lock");
-    assertThat(OrderPicture.wrapped("x".repeat(100))).hasSize(3);
+  void aBrokenRunSaysSoFirst() throws IOException {
+    Run broken =
+        Samples.run().withFindings(List.of()).withNotice(Notice.Kind.INCOMPLETE, "a step broke");
+    assertThat(page(broken, "index.html"))
+        .containsSubsequence(
+            "<h1>Redflag: the run is incomplete</h1>",
+            "This run fails",
+            "a step broke",
+            "</header>");
+  }
+
+  @Test
+  void suppressedFindingsStartCollapsed() throws IOException {
+    var suppressed = Samples.run().findings().stream().filter(Finding::suppressed).toList();
+    assertThat(page(Samples.run().withFindings(suppressed), "index.html"))
+        .contains("<details class=\"result\"")
+        .doesNotContainPattern("<details class=\"result\"[^>]* open>");
   }
 
   @Test
@@ -180,7 +188,7 @@ class HtmlReportTest {
         folder);
     assertThat(folder.resolve("index.html"))
         .content()
-        .contains("1 data race</h1>", "<b>1</b> finding does not fail the run");
+        .contains("1 data race</h1>", "<b>1</b> fails the run", "<b>1</b> does not fail the run");
     HtmlReport.write(
         Samples.run().withFindings(List.of(foreign)),
         FailurePolicy.PROJECT,
@@ -188,7 +196,7 @@ class HtmlReportTest {
         folder);
     assertThat(folder.resolve("index.html"))
         .content()
-        .contains("0 data races</h1>", "<a href=\"#races\"><b>0</b>");
+        .contains("passed</h1>", "<b>1</b> does not fail the run");
   }
 
   @Test
@@ -200,14 +208,14 @@ class HtmlReportTest {
 
     assertThat(page(run.withNotice(Notice.Kind.INCOMPLETE, "a step broke"), "index.html"))
         .containsSubsequence(
-            "Note: warning 3", "Note: a step broke", "More notes: 2", "warning 4", "warning 5");
+            "Note: a step broke", "Note: warning 3", "More notes: 2", "warning 4", "warning 5");
   }
 
   @Test
-  void unsharedClassesAreCountedOnlyIfOneIsWrittenForSeveralThreads() throws IOException {
-    String label = "classes for several threads never shared";
+  void unsharedClassesAreListedOnlyIfOneIsWrittenForSeveralThreads() throws IOException {
+    String label = "Written for several threads, but never shared";
 
-    assertThat(page(withOneClass(true), "index.html")).contains("<b>1 of 1</b> " + label);
+    assertThat(page(withOneClass(true), "index.html")).contains(label);
     assertThat(page(withOneClass(false), "index.html")).doesNotContain(label);
   }
 
