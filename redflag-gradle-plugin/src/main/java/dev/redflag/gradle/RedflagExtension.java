@@ -17,7 +17,10 @@ public interface RedflagExtension {
   /** Returns the race detection algorithm. The default is {@code fasttrack}. */
   Property<String> getDetector();
 
-  /** Returns {@code precise} (the default) or {@code fast}, which stops checking hot sites. */
+  /**
+   * Returns {@code precise} (the default) or {@code fast}, which stops checking a site after many
+   * executions.
+   */
   Property<String> getMode();
 
   /** Returns whether races of other schedules are reported too. */

@@ -45,7 +45,10 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.detector")
   @Nullable String detector;
 
-  /** {@code precise} (the default) checks every access; {@code fast} stops checking hot sites. */
+  /**
+   * {@code precise} (the default) checks every access; {@code fast} stops checking a site after
+   * many executions.
+   */
   @Parameter(property = "redflag.mode")
   @Nullable String mode;
 

@@ -133,7 +133,7 @@ public final class Diagnosis {
       costs(attempt.costs());
       if (run.coverage().fast() == null && attempt.costs().isDominatedByAccessChecks()) {
         out.println(
-            "Hot sites dominate this run. With --mode fast, they stop being checked after their first executions; that costs much less and can miss races.");
+            "A few sites dominate this run. With --mode fast, they stop being checked after their first executions; that costs much less and can miss races.");
       }
     }
     out.print(new RunText(run, FailurePolicy.ALL).notices());

@@ -12,8 +12,12 @@ import dev.redflag.testkit.jvm.CorpusProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -69,16 +73,46 @@ class HappensBeforeDocTest {
     if (rows.isEmpty()) {
       return;
     }
-    out.append("| Class | Methods | Rule | Race-free | Racy |\n");
-    out.append("| --- | --- | --- | --- | --- |\n");
-    for (Row row : rows) {
-      Pairs.Rule rule = Pairs.of(row);
-      out.append("| `").append(row.className()).append("` | ").append(methods(row));
-      out.append(" | `").append(row.text()).append("` | ");
-      out.append(link(PAIRS.ordered(rule))).append(" | ").append(link(PAIRS.racing(rule)));
-      out.append(" |\n");
-    }
+    out.append(
+        "| Class | Methods and their rules | Race-free | Racy |\n| --- | --- | --- | --- |\n");
+    group(rows, Row::className)
+        .forEach(
+            (type, own) ->
+                out.append(
+                    "| `%s` | %s | %s | %s |\n"
+                        .formatted(
+                            type,
+                            rules(own),
+                            links(own, PAIRS::ordered),
+                            links(own, PAIRS::racing))));
     out.append('\n');
+  }
+
+  private static Map<String, List<Row>> group(List<Row> rows, Function<Row, String> key) {
+    return rows.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  private static String rules(List<Row> rows) {
+    List<String> lines = new ArrayList<>();
+    group(rows, Row::text)
+        .forEach(
+            (rule, same) ->
+                lines.add(
+                    same.stream()
+                            .map(HappensBeforeDocTest::methods)
+                            .collect(Collectors.joining(", "))
+                        + ": `"
+                        + rule
+                        + "`"));
+    return String.join("<br>", lines);
+  }
+
+  private static String links(List<Row> rows, Function<Pairs.Rule, CorpusProgram> programOf) {
+    return rows.stream()
+        .map(row -> link(programOf.apply(Pairs.of(row))))
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 
   private static String modelled(Edge.Model model) {
