@@ -40,19 +40,23 @@ public final class JvmHook {
 
   private JvmHook() {}
 
-  /** Sets the listeners, and the array in which entered methods are marked. */
-  public static void watch(OutputListener listener, SwitchListener ofSwitches, byte[] marks) {
-    switches = ofSwitches;
-    entered = marks;
+  /** Sets the listener for addresses, processes, files and statements. */
+  public static void watchOutput(OutputListener listener) {
     output = listener;
   }
 
-  /** Called before a connection, a write to a socket, or the start of a process. */
+  /** Sets the listener for switches of threads, and the array in which methods are marked. */
+  public static void watchEntries(SwitchListener listener, byte[] marks) {
+    entered = marks;
+    switches = listener;
+  }
+
+  /** Called before a connection, a write to a socket, or the start or the end of a process. */
   @Hidden
-  public static void onOutput(@Nullable Object target) throws Exception {
+  public static void onOutput(String protocol, @Nullable Object target, int port) throws Exception {
     OutputListener listener = output;
     if (listener != null && target != null && !Threads.current().inRuntime) {
-      listener.onOutput(target);
+      listener.onOutput(protocol, target, port);
     }
   }
 

@@ -106,7 +106,7 @@ class DeepIT {
 
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
     assertThat(outcome.stderr())
-        .startsWith("Redflag: this run repeats the tests that pass and stay on this machine. Files")
+        .startsWith("Redflag: this run repeats the tests that pass. A repetition changes only")
         .containsSubsequence("step 1 of 5", "step 2", "step 3", "step 4", "step 5 of 5", " left.")
         .containsPattern("The scan read \\d+ classes")
         .containsSubsequence(
@@ -231,11 +231,11 @@ class DeepIT {
         .filteredOn("staysLocal"::equals)
         .hasSizeGreaterThan(1);
     assertThat(outcome.stderr())
-        .containsPattern("outside loopback: .*#connects, .*#sendsADatagram, .*#usesAKeptConnection")
-        .contains("safe for 192.0.2.1, name it in the option allowed-hosts");
+        .containsPattern("outside loopback.* Not repeated: .*#connects, .*#sendsADatagram, .*#usesAKeptConnection")
+        .contains("If its contents may change, add --allowed-hosts=192.0.2.1.");
     assertThat(report().notices().stream().map(Notice::text).collect(Collectors.joining()))
         .contains(
-            "they start a process: shop.ShopTests$Effects#startsAProcess.",
+            "@Twins or @Explore. Not repeated: shop.ShopTests$Effects#startsAProcess.",
             "they failed in the ordinary run: shop.ShopTests$Effects#fails.",
             "not-repeated names them: shop.ShopTests$Effects#isExcluded.",
             "no rehearsals, because no repeatable test uses a database.");
@@ -263,7 +263,7 @@ class DeepIT {
   void aRepetitionCannotReachAHostThatTheOrdinaryRunDidNotUse() throws IOException {
     Outcome outcome = redflag("deep", "LateMail", "Quiet");
     assertThat(calls()).containsOnly("tries").hasSizeGreaterThan(1);
-    assertThat(outcome.stderr()).contains("stopped its attempt to reach a host");
+    assertThat(outcome.stderr()).contains("1 test uses 192.0.2.1, which is outside loopback.");
     assertThat(outcome.status()).as(outcome.stderr()).isZero();
   }
 

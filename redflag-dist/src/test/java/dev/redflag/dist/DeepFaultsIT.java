@@ -83,6 +83,29 @@ class DeepFaultsIT {
   }
 
   @Test
+  void aStepWhoseOnlyWorkerDiesIsBroken() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.configureTests("<argLine>-Xmx128m</argLine>", "maxHeapSize = '128m'");
+    project.test(
+        """
+        class ShopTest {
+          static long[] ballast;
+          @Test void addsInATask() throws Exception {
+            if (System.getProperty("java.io.tmpdir").contains("redflag-worker")) ballast = new long[1 << 27];
+            Thread other = new Thread(() -> Sums.twice(1));
+            other.start();
+            Sums.twice(2);
+            other.join();
+          }
+        }
+        """);
+
+    assertThat(project.run("deep", "twins=false").failed())
+        .contains("The step exploration broke", "OutOfMemoryError", "a larger -Xmx")
+        .doesNotContain("larger total");
+  }
+
+  @Test
   void aLongSearchGoesBeyondTheUsualNumberOfSchedules() throws IOException {
     SmallProject project = new SmallProject(tool, JUPITER);
     project.main(

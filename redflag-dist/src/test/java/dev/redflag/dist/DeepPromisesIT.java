@@ -284,13 +284,10 @@ class DeepPromisesIT {
         """);
     project.run("check", "skip=true").passed();
     project.sample.write("calls.log", "");
-    assertThat(project.run("deep", "rows=false").passed())
+    assertThat(project.run("deep", "rows=false", "allowedPaths=calls.log").passed())
         .contains(
-            "change the file notes.txt: NotesTest#startsEmpty.",
-            "change the file conf: SettingsTest#hasDefaults.")
-        .contains(
-            "to change a file: LogTest#deletesWhenRepeated.",
-            "had 5 tests, of which 3 may be repeated");
+            "Not repeated: LogTest#deletesWhenRepeated, LogTest#usesADatabase, NotesTest#startsEmpty, SettingsTest#hasDefaults.",
+            "had 5 tests, of which 2 may be repeated");
     for (String file : List.of("notes.txt", "conf/app.conf", "old.txt")) {
       assertThat(project.sample.read(file)).isEqualTo("of the user\n");
     }

@@ -120,6 +120,45 @@ class DeepSelectionIT {
             "opens dev", "reads dev", "wipes scratch true", "purges class", "drops method");
   }
 
+  @Test
+  void aParameterizedClassIsRepeated() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    project.test(
+        """
+        import org.junit.jupiter.params.*; import org.junit.jupiter.params.provider.*;
+        @ParameterizedClass @ValueSource(ints = {1, 2}) class TicketsTest {
+          @Parameter int count;
+          @Test void issues() { Tickets.next(); }
+          @Nested class Inner { @ParameterizedTest @ValueSource(ints = 3) void adds(int n) { Sums.twice(n); } }
+        }
+        """);
+
+    assertThat(project.run("deep").failed())
+        .contains("Twins finished 2 of 2 tests.", "1. Proved race: com.acme.Tickets.last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aParameterWhoseNameChangesIsRepeated(boolean isOnPlatform) throws IOException {
+    SmallProject project = new SmallProject(tool, JUNIT4);
+    project.configureTests("", isOnPlatform ? "useJUnitPlatform()" : "");
+    if (isOnPlatform) {
+      project.depend("org.junit.vintage:junit-vintage-engine:5.14.4");
+    }
+    project.test(
+        """
+        import org.junit.runners.Parameterized;
+        @org.junit.runner.RunWith(Parameterized.class) public class TicketsTest {
+          @Parameterized.Parameters(name = "{0}") public static Object[] values() { return new Object[] {UUID.randomUUID()}; }
+          @Parameterized.Parameter public Object value;
+          @Test public void issues() { Tickets.next(); }
+        }
+        """);
+
+    assertThat(project.run("deep").failed())
+        .contains("Twins finished 1 of 1 test.", "1. Proved race: com.acme.Tickets.last");
+  }
+
   private static final String WIPE =
       """
       public class WipeTest {

@@ -66,9 +66,11 @@ final class SmallProject {
         """);
   }
 
-  /** Returns Maven, and the Gradles that the property {@code redflag.gradles} names. */
+  /** Returns Maven, and the Gradles that the property {@code redflag.gradles} names, if any. */
   static List<String> tools() {
-    return Stream.concat(Stream.of(MAVEN), GradlePluginIT.gradles().stream()).toList();
+    return Stream.concat(Stream.of(MAVEN), GradlePluginIT.gradles().stream())
+        .filter(tool -> !tool.isEmpty())
+        .toList();
   }
 
   boolean isMaven() {
@@ -144,8 +146,8 @@ final class SmallProject {
   }
 
   /**
-   * Runs the build. The words {@code deep}, {@code check} and {@code name=value} stand for the
-   * tool's own.
+   * Runs the build. The words {@code deep}, {@code check}, {@code baseline} and {@code name=value}
+   * stand for the tool's own.
    */
   Execution run(String... words) throws IOException {
     String[] own = Stream.of(words).map(this::spelling).toArray(String[]::new);
@@ -161,6 +163,7 @@ final class SmallProject {
     }
     return switch (word) {
       case "deep" -> isMaven() ? "redflag:deep" : "redflagDeep";
+      case "baseline" -> isMaven() ? "redflag:baseline" : "redflagBaseline";
       case "check" -> isMaven() ? "verify" : "check";
       default -> word;
     };

@@ -72,6 +72,7 @@ class SpringRowsIT {
                 clubs,
                 "redflag:scan",
                 "verify",
+                "-Dredflag.allowedHosts=localhost",
                 "-Dredflag.rows",
                 "-Dredflag.failTests=false",
                 "-DargLine=-XX:TieredStopAtLevel=1",

@@ -285,6 +285,14 @@ final class CheckedProjects {
         writeReport.get().getUnchecked().add(project.getName());
       }
     }
+    if (members.stream()
+        .map(member -> member.settings().get())
+        .anyMatch(each -> !each.skip() && each.options().repeatsTests())) {
+      for (Task task : graph.getAllTasks()) {
+        task.usesService(running);
+        task.onlyIf(new RunningBuild.ListPorts(running));
+      }
+    }
     sources.add(owner.getProjectDir());
     members.forEach(member -> member.verdict().get().getAllResults().set(all));
     feed(baseline.get(), members.get(0), all);

@@ -55,6 +55,7 @@ public record ProjectSettings(
     putAll(given, "disabledTests", extension.getDisabledTests().get(), ":");
     putAll(given, "notRepeated", extension.getNotRepeated().get(), ":");
     putAll(given, "allowedHosts", extension.getAllowedHosts().get(), ":");
+    putAll(given, "allowedPaths", extension.getAllowedPaths().get(), File.pathSeparator);
     putAll(given, "notExplored", extension.getNotExplored().get(), ":");
     put(given, "twins", extension.getTwins());
     put(given, "rows", extension.getRows());

@@ -65,7 +65,10 @@ public interface RedflagExtension {
   /** Returns the patterns of the tests that no mode runs more than once. */
   public abstract ListProperty<String> getNotRepeated();
 
-  /** Returns the patterns of the hosts that repeated tests may write to. */
+  /** Returns the files and directories whose contents repeated tests may change. */
+  public abstract ListProperty<String> getAllowedPaths();
+
+  /** Returns the hosts whose contents repeated tests may change, each with or without a port. */
   public abstract ListProperty<String> getAllowedHosts();
 
   /** Returns the patterns of the tests that run, but are left out of exploration. */

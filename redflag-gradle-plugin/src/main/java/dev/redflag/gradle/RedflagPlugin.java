@@ -49,6 +49,7 @@ public final class RedflagPlugin implements Plugin<Project> {
     child.getDisabledTests().addAll(parent.getDisabledTests());
     child.getNotRepeated().addAll(parent.getNotRepeated());
     child.getAllowedHosts().addAll(parent.getAllowedHosts());
+    child.getAllowedPaths().addAll(parent.getAllowedPaths());
     child.getNotExplored().addAll(parent.getNotExplored());
     child.getTwins().convention(parent.getTwins());
     child.getRows().convention(parent.getRows());

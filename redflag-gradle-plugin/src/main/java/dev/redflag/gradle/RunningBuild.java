@@ -1,5 +1,7 @@
 package dev.redflag.gradle;
 
+import dev.redflag.agent.guard.BuildRecord;
+import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
@@ -15,13 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.gradle.api.Task;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.logging.Logging;
 import org.gradle.api.provider.ListProperty;
 import org.gradle.api.provider.MapProperty;
 import org.gradle.api.provider.Property;
+import org.gradle.api.provider.Provider;
 import org.gradle.api.services.BuildService;
 import org.gradle.api.services.BuildServiceParameters;
+import org.gradle.api.specs.Spec;
 import org.jspecify.annotations.Nullable;
 
 /** What the test tasks of one build share while they run: the total time, and an interim report. */
@@ -62,12 +67,34 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
 
   private volatile boolean hasEnded;
 
+  /** The ports that were open before the first task, if the build repeats tests. */
+  private @Nullable OpenPorts before;
+
   /** Creates the service. */
   public RunningBuild() {}
 
   BuildLayout.Build build() {
     return new BuildLayout.Build(
         getParameters().getShared().get().getAsFile().toPath(), getParameters().getName().get());
+  }
+
+  /** Lists the open ports before any task can start a server. It lets every task run. */
+  static final class ListPorts implements Spec<Task> {
+    private final Provider<RunningBuild> running;
+
+    ListPorts(Provider<RunningBuild> running) {
+      this.running = running;
+    }
+
+    @Override
+    public boolean isSatisfiedBy(Task task) {
+      running.get().listPorts();
+      return true;
+    }
+  }
+
+  private synchronized void listPorts() {
+    before = before == null ? OpenPorts.now() : before;
   }
 
   /** Reports that a test task starts. The first one removes what an earlier build has left. */
@@ -77,6 +104,9 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
       if (settings == null) {
         settings = ofTask;
         Files.deleteIfExists(build().ledger());
+        if (before != null) {
+          BuildRecord.start(Files.createDirectories(build().directory()), before);
+        }
         BuildResult.deleteReport(report());
       }
       runs.add(run);

@@ -105,7 +105,11 @@ public abstract class RedflagMojo extends AbstractMojo {
   @Parameter(property = "redflag.notRepeated")
   @Nullable List<String> notRepeated;
 
-  /** Patterns of the hosts that repeated tests may write to. */
+  /** Files and directories whose contents repeated tests may change. */
+  @Parameter(property = "redflag.allowedPaths")
+  @Nullable List<String> allowedPaths;
+
+  /** Hosts whose contents repeated tests may change, each as {@code HOST} or {@code HOST:PORT}. */
   @Parameter(property = "redflag.allowedHosts")
   @Nullable List<String> allowedHosts;
 
@@ -204,6 +208,7 @@ public abstract class RedflagMojo extends AbstractMojo {
     put(given, "disabledTests", joined(disabledTests, ":"));
     put(given, "notRepeated", joined(notRepeated, ":"));
     put(given, "allowedHosts", joined(allowedHosts, ":"));
+    put(given, "allowedPaths", joined(allowedPaths, File.pathSeparator));
     put(given, "notExplored", joined(notExplored, ":"));
     put(given, "threadSafe", joined(threadSafe, ":"));
     put(given, "notTwinned", joined(notTwinned, ":"));

@@ -1,5 +1,6 @@
 package dev.redflag.build;
 
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
@@ -92,7 +93,10 @@ public final class BuildOptions {
       named.computeIfPresent(Option.CONFIG, (option, path) -> resolve(path, directories));
       Map<Option, String> texts = OptionReader.read(named, name -> null);
       texts.replaceAll(
-          (option, value) -> option.type().isInput() ? resolve(value, directories) : value);
+          (option, value) ->
+              (option.type().isInput() || option == Option.ALLOWED_PATHS)
+                  ? resolve(value, directories)
+                  : value);
       boolean configured = texts.containsKey(Option.BASELINE);
       Path baseline =
           Path.of(
@@ -185,6 +189,11 @@ public final class BuildOptions {
   /** Returns true if the build is a command that repeats one entry of a deep search. */
   public boolean repeatsEntry() {
     return options.repeat() != null;
+  }
+
+  /** Returns true if the build repeats tests that have no annotation for that. */
+  public boolean repeatsTests() {
+    return deep != null || stableRuns > 0 || Guard.isNeededBy(options);
   }
 
   /** Returns true if some tests must run only once. */

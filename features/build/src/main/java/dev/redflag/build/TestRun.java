@@ -1,5 +1,7 @@
 package dev.redflag.build;
 
+import dev.redflag.agent.guard.BuildRecord;
+import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
@@ -40,10 +42,25 @@ public record TestRun(Path directory) {
       Files.createDirectories(directory);
       options.writeTo(directory, agentDirectory.resolve("schedules"));
       layout.writeTo(directory);
+      if (options.repeatsTests()) {
+        BuildRecord.start(directory, portsBefore(layout));
+      }
       return flagFor(directory.toAbsolutePath(), agentDirectory);
     } catch (IOException e) {
       throw new BuildException("Redflag cannot prepare '" + directory + "'", e);
     }
+  }
+
+  /** The first run that a build prepares lists the ports, unless its plugin has done so earlier. */
+  private static synchronized OpenPorts portsBefore(BuildLayout layout) throws IOException {
+    BuildLayout.Build build = layout.build();
+    if (build == null) {
+      return OpenPorts.now();
+    }
+    if (!BuildRecord.isIn(build.directory())) {
+      BuildRecord.start(Files.createDirectories(build.directory()), OpenPorts.now());
+    }
+    return BuildRecord.read(build.directory()).ports();
   }
 
   /** Gives a repetition of the tests the whole total time of exploration. */
@@ -58,12 +75,13 @@ public record TestRun(Path directory) {
     }
   }
 
-  /** Makes the later JVMs of this run skip the tests of the option {@code not-repeated}. */
+  /** Guards the later JVMs of this run, and makes them skip the tests that must run only once. */
   void skipUnrepeatableTests() throws BuildException {
     try {
       Map<Option, String> options = OptionReader.readSession(directory);
       skipUnrepeatableTests(options);
       OptionReader.writeSession(options, directory);
+      BuildRecord.markRepeating(directory);
     } catch (IOException | OptionException e) {
       throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
     }

@@ -157,7 +157,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
   }
 
   private static boolean isCutOff(ExploredTest test) {
-    return !test.isExplored()
+    return (!test.isExplored() && !String.valueOf(test.reason()).startsWith(ExploredTest.JVM_ENDED))
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 
@@ -196,8 +196,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
       sentences.add("The next command sets that option, so it takes the guess for a fact.");
     }
     if (origins.meetsGuard(result)) {
-      sentences.add(
-          "Its test reaches another host or starts a process, which the next command refuses.");
+      sentences.add("Its test has an effect outside the build, which the next command refuses.");
     }
     return new Digest.Entry(
         result.id(),

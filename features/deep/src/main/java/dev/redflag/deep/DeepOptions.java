@@ -21,7 +21,7 @@ public record DeepOptions(
     Map<Option, String> ordinary, long totalMillis, Set<Option> leftOut, boolean failsTests) {
   /** The first line of a deep run. */
   public static final String INTRODUCTION =
-      "Redflag: this run repeats the tests that pass and stay on this machine. Files and local services, such as a database, still see the repeated calls.";
+      "Redflag: this run repeats the tests that pass. A repetition changes only what this build has created, or what you have named.";
 
   /** A build may set these to save time, but a search for bugs checks everything. */
   private static final List<Option> IGNORED =

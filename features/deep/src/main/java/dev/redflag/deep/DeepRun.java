@@ -1,5 +1,7 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.guard.BuildRecord;
+import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -88,6 +90,9 @@ public final class DeepRun implements AutoCloseable {
     texts.put(Option.DEEP, logs.toString());
     texts.put(Option.FAIL_TESTS, Boolean.toString(suite.isGate() && options.failsTests()));
     OptionReader.writeSession(texts, suite.directory());
+    if (!BuildRecord.isIn(suite.directory())) {
+      BuildRecord.start(suite.directory(), OpenPorts.now());
+    }
     Files.deleteIfExists(suite.log());
     unread.put(suite, logs);
   }

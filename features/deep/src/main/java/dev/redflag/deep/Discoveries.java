@@ -115,7 +115,7 @@ final class Discoveries {
       @Override
       public boolean meetsGuard(Result result) {
         return suites.stream()
-            .anyMatch(suite -> !Collections.disjoint(testsOf(result, suite), suite.leavingMachine));
+            .anyMatch(suite -> !Collections.disjoint(testsOf(result, suite), suite.withEffects));
       }
     };
   }
@@ -147,7 +147,7 @@ final class Discoveries {
       options.put(
           finding.kind() == Finding.Kind.DEADLOCK ? Option.DEADLOCKS : Option.ATOMICITY, "true");
     }
-    List<String> tests = testsOf(result, origin);
+    List<String> tests = List.copyOf(origin.withPrerequisites(testsOf(result, origin)));
     if (tests.isEmpty() && schedule == null && source != null) {
       return ""; // The step would repeat every test, also those that are not safe to repeat.
     }

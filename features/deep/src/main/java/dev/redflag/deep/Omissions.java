@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.guard.Consent;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,7 @@ final class Omissions {
       new TreeMap<>(Comparator.comparing(Reason::clause));
 
   private final Set<String> ofOtherEngines = new TreeSet<>();
+  final Consent consent = new Consent();
   private final Set<Gap> others = new LinkedHashSet<>();
 
   /** Notes a test, or a class whose tests never started. */
@@ -62,6 +64,7 @@ final class Omissions {
                         + names.apply(some)
                         + ". "
                         + reason.advice)));
+    consent.lines(names).forEach(line -> gaps.add(new Gap(line.tests(), line.text())));
     if (!ofOtherEngines.isEmpty()) {
       gaps.add(
           new Gap(

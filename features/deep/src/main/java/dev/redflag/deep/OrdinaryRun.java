@@ -1,6 +1,8 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
@@ -17,7 +19,10 @@ import dev.redflag.text.Quotes;
 import dev.redflag.text.TestPattern;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -35,8 +40,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What the logs of a suite's ordinary run say about its tests. */
 final class OrdinaryRun {
-  private static final String ALONE =
-      "If they are safe to repeat, run a step alone, as with the option twins.";
+  private static final String ALONE = "To repeat them, run a step alone, as with the option twins.";
+
+  /** The advice on consent names these tests. */
+  private static final Reason HAS_EFFECT = new Reason("they have an effect outside the build", "");
+
   private static final String FIX = "Make them pass first.";
   private static final String PROVIDE = "Provide what their assumptions need.";
 
@@ -46,21 +54,22 @@ final class OrdinaryRun {
   /** The directories and jars from which the tests have loaded main code. */
   final Set<Path> mainCode = new LinkedHashSet<>();
 
-  /** The user's files that tests have changed. */
-  final Set<String> changedFiles = new HashSet<>();
-
   /** By class that holds a concurrent collection, the marks of its methods. */
   final Map<String, List<Integer>> holders = new TreeMap<>();
 
   /** By test that is not repeated, the reason. */
   final Map<String, Reason> leftOut = new TreeMap<>();
 
-  /** The tests that reach a host or start a process. */
-  final Set<String> leavingMachine = new HashSet<>();
+  /** The tests that have an effect outside the build. */
+  final Set<String> withEffects = new HashSet<>();
 
   private final Set<TestLog.Kind> kinds;
   private final Path logs;
-  private final String adviceForHosts;
+  private final Omissions omissions;
+
+  /** By test, those on which it depends directly. */
+  private final Map<String, Set<String>> prerequisites = new HashMap<>();
+
   private final Map<String, RecordedJvm> jvms = new HashMap<>();
 
   /**
@@ -79,20 +88,23 @@ final class OrdinaryRun {
     this.options = OptionReader.readSession(suite.directory());
     List<TestLog.Line> lines = TestLog.readAll(logs);
     this.kinds = lines.stream().map(TestLog.Line::kind).collect(Collectors.toSet());
-    Set<String> hosts = new TreeSet<>();
-    lines.stream()
-        .filter(line -> line.kind() == TestLog.Kind.HOST)
-        .forEach(line -> hosts.add(line.value()));
-    this.adviceForHosts =
-        "If repeated calls are safe for "
-            + Omissions.first(hosts)
-            + ", name it in the option allowed-hosts.";
+    this.omissions = omissions;
     addClasses(lines);
+    for (RecordedJvm jvm : jvms.values()) {
+      omissions.consent.follow(
+          Options.of(options), BuildLayout.read(suite.directory()), jvm.properties());
+    }
     leaveOutExcluded();
-    lines.forEach(line -> leaveOutAfter(line, omissions));
+    lines.forEach(this::leaveOutAfter);
     leaveOutUnproven(lines);
     this.selections = new Selections(lines, maySetUp(lines));
-    leftOut.forEach(omissions::addNotRepeated);
+    leaveOutDependents(lines);
+    leftOut.forEach(
+        (test, reason) -> {
+          if (!reason.equals(HAS_EFFECT)) {
+            omissions.addNotRepeated(test, reason);
+          }
+        });
     lines.forEach(this::describe);
     measureStarts(lines);
   }
@@ -143,32 +155,27 @@ final class OrdinaryRun {
         });
   }
 
-  private void leaveOutAfter(TestLog.Line line, Omissions omissions) {
+  private void leaveOutAfter(TestLog.Line line) {
     Reason reason =
         switch (line.kind()) {
           case FAILED -> new Reason("they failed in the ordinary run", FIX);
           case UNSELECTABLE ->
               new Reason("Redflag cannot run them without tests that the build may exclude", ALONE);
-          case PROCESS -> new Reason("they start a process", ALONE);
+          case SERVER, HOST, PROCESS, FILE -> HAS_EFFECT;
           case FULL_HEAP ->
               new Reason(
                   "they fill the heap", "If they do not mean to, give the tests a larger -Xmx.");
-          case HOST -> new Reason("they write to an address outside loopback", adviceForHosts);
-          case FILE ->
-              new Reason(
-                  "they change the file " + fileOf(line),
-                  "Let them work in a temporary directory.");
+
           default -> null;
         };
     List<String> concerned = reason == null ? List.of() : testsOf(line.subject());
     if (reason != null) {
       concerned.forEach(test -> leftOut.putIfAbsent(test, reason));
     }
-    if (line.kind() == TestLog.Kind.HOST || line.kind() == TestLog.Kind.PROCESS) {
-      leavingMachine.addAll(concerned);
-    }
-    if (line.kind() == TestLog.Kind.FILE || line.kind() == TestLog.Kind.APPENDED) {
-      changedFiles.add(line.value());
+    Effect effect = line.effect();
+    if (effect != null) {
+      withEffects.addAll(concerned);
+      concerned.forEach(test -> omissions.consent.add(test, effect));
     }
     if (concerned.isEmpty()
         && !line.subject().isEmpty()) { // A class has ended before its first test.
@@ -181,16 +188,55 @@ final class OrdinaryRun {
     }
   }
 
-  /**
-   * Returns the name of a changed file, relative to the tests' working directory if it lies there.
-   */
-  private String fileOf(TestLog.Line line) {
-    RecordedJvm jvm = jvms.get(line.jvm());
-    Path file = Path.of(line.value());
-    return ((jvm != null && file.startsWith(jvm.directory()))
-            ? Path.of(jvm.directory()).relativize(file)
-            : file)
-        .toString();
+  /** Adds the effects that a repetition of some tests has refused to the advice on consent. */
+  void noteRefusals(List<TestLog.Line> lines, Set<String> planned) {
+    for (TestLog.Line line : lines) {
+      Effect effect = line.effect();
+      if (effect != null) {
+        (line.subject().isEmpty() ? planned : testsOf(line.subject()))
+            .forEach(test -> omissions.consent.add(test, effect));
+      }
+    }
+  }
+
+  /** Leaves out the tests that would run without a set-up or a test on which they depend. */
+  private void leaveOutDependents(List<TestLog.Line> lines) {
+    classOf.forEach(
+        (test, type) -> {
+          String setUp = selections.missingSetUpOf(type.launch);
+          if (setUp != null) {
+            leftOut.putIfAbsent(
+                test,
+                new Reason(
+                    "they need the set-up in " + setUp + ", which must run only once",
+                    "Move what must not be repeated out of that class."));
+          }
+        });
+    for (TestLog.Line line : lines) {
+      if (line.kind() == TestLog.Kind.PREREQUISITE && classOf.containsKey(line.value())) {
+        prerequisites.computeIfAbsent(line.subject(), key -> new HashSet<>()).add(line.value());
+      }
+    }
+    for (String test : prerequisites.keySet()) {
+      if (classOf.containsKey(test)
+          && withPrerequisites(List.of(test)).stream().anyMatch(leftOut::containsKey)) {
+        leftOut.putIfAbsent(
+            test,
+            new Reason(
+                "they depend on a test that is not repeated", "Let them prepare their own data."));
+      }
+    }
+  }
+
+  /** Returns some tests, and all tests on which they depend. */
+  Set<String> withPrerequisites(Collection<String> tests) {
+    Set<String> all = new TreeSet<>(tests);
+    for (Deque<String> next = new ArrayDeque<>(tests); !next.isEmpty(); ) {
+      prerequisites.getOrDefault(next.remove(), Set.of()).stream()
+          .filter(all::add)
+          .forEach(next::add);
+    }
+    return all;
   }
 
   /** Leaves out the tests that have never passed, and those that cannot run without one of them. */
@@ -223,7 +269,12 @@ final class OrdinaryRun {
   private Predicate<String> maySetUp(List<TestLog.Line> lines) {
     Set<String> unsafe = new HashSet<>();
     for (TestLog.Kind kind :
-        List.of(TestLog.Kind.HOST, TestLog.Kind.PROCESS, TestLog.Kind.FILE, TestLog.Kind.FAILED)) {
+        List.of(
+            TestLog.Kind.SERVER,
+            TestLog.Kind.HOST,
+            TestLog.Kind.PROCESS,
+            TestLog.Kind.FILE,
+            TestLog.Kind.FAILED)) {
       subjectsOf(lines, kind).stream()
           .filter(name -> !classOf.containsKey(name))
           .map(TestId::classOf)

@@ -5,7 +5,6 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.deep.agent.TestLog;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -204,9 +203,7 @@ final class Repeater {
     current = null;
     List<RepetitionResult> results = RepetitionResult.read(repetition, tool, !isStopped);
     RepetitionResult result = results.get(0);
-    repetition.log().stream()
-        .filter(line -> line.kind() == TestLog.Kind.APPENDED)
-        .forEach(line -> repetition.origin.changedFiles.add(line.value()));
+    repetition.origin.noteRefusals(repetition.log(), repetition.testsOf(repetition.step).keySet());
     discoveries.add(repetition, result.run());
     results.forEach(each -> account(repetition, each));
     long end = now();
@@ -267,7 +264,7 @@ final class Repeater {
     ledgers.values().stream()
         .flatMap(ledger -> Stream.ofNullable(ledger.fault()))
         .forEach(faults::add);
-    boolean hasPlanned = ledgers.values().stream().anyMatch(ledger -> ledger.countPlanned() > 0);
+    boolean hasPlanned = ledgers.values().stream().anyMatch(StepLedger::hasUnrefusedTest);
     if (faults.isEmpty()
         && hasPlanned
         && !isStopped

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.guard.BuildRecord;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One JVM that repeats tests, with a private directory of its own. */
@@ -140,6 +142,8 @@ final class Repetition implements AutoCloseable {
     Path directory = session.path();
     options.put(Option.DEEP, directory.toString());
     OptionReader.writeSession(options, directory);
+    BuildRecord.read(origin.suite.directory()).copyTo(directory);
+    BuildRecord.markRepeating(directory);
     List<BuildLayout.Output> outputs = BuildLayout.read(origin.suite.directory()).outputs();
     // Exploration remembers under this name which tests have waited longest.
     String name = String.join(" ", "deep", outputs.toString(), tests().keySet().toString());
@@ -157,15 +161,13 @@ final class Repetition implements AutoCloseable {
       setUpPatience = Math.max(setUpPatience, base + GRACE_FACTOR * type.millis());
     }
     new TestPlan(
-            tests(),
+            withPrerequisites(),
             new TestPlan.Launch(
                 launch.framework(),
                 classes.stream().map(type -> type.engine).distinct().toList(),
-                origin.selections.of(launch, classes.stream().map(type -> type.name).toList()),
+                origin.selections.of(launch, containersOf(classes)),
                 step == DeepStep.REHEARSALS ? testsOf(DeepStep.TWINS).keySet() : Set.of(),
                 jvm.properties(),
-                origin.changedFiles,
-                jvm.started(),
                 deadline,
                 end,
                 patience,
@@ -188,6 +190,28 @@ final class Repetition implements AutoCloseable {
   /** Returns the tests of a step, each with the time after which it does not start. */
   Map<String, Long> testsOf(DeepStep one) {
     return tests.getOrDefault(one, Map.of());
+  }
+
+  /** A test may start for as long as one that depends on it. */
+  private Map<String, Long> withPrerequisites() {
+    Map<String, Long> all = tests();
+    tests()
+        .forEach(
+            (test, time) ->
+                origin
+                    .withPrerequisites(List.of(test))
+                    .forEach(earlier -> all.merge(earlier, time, Math::max)));
+    return all;
+  }
+
+  private List<String> containersOf(List<TestClass> classes) {
+    return Stream.concat(
+            classes.stream(),
+            withPrerequisites().keySet().stream()
+                .flatMap(test -> Stream.ofNullable(origin.classOf(test))))
+        .map(type -> type.name)
+        .distinct()
+        .toList();
   }
 
   private Map<String, Long> tests() {

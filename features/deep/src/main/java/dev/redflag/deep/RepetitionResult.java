@@ -55,9 +55,7 @@ record RepetitionResult(
     boolean needsTestJvm) {
   /** Why a repeated test does not count as checked. The first one that applies is given. */
   enum Miss {
-    REFUSED(
-        "Redflag stopped their attempt to reach a host, to start a process or to change a file",
-        "Name a safe host in the option allowed-hosts, or the tests in not-repeated."),
+    REFUSED("Redflag refused an effect of them", ""),
     HUNG(
         "they took far longer than in the ordinary run, and Redflag stopped them",
         "If that wait is expected, name the tests in not-repeated."),
@@ -234,7 +232,7 @@ record RepetitionResult(
                 .forEach(test -> details.putIfAbsent(test, remark.reason()));
     for (TestLog.Line line : lines) {
       Miss miss = missOf(line.kind());
-      if (miss != null && (miss == Miss.HUNG || line.kind() == TestLog.Kind.HOST)) {
+      if (miss == Miss.HUNG) {
         add.accept(miss, new Remark(line.subject(), line.value()));
       }
     }
@@ -270,7 +268,7 @@ record RepetitionResult(
 
   private static @Nullable Miss missOf(TestLog.Kind kind) {
     return switch (kind) {
-      case HOST, PROCESS, FILE -> Miss.REFUSED;
+      case SERVER, HOST, PROCESS, FILE -> Miss.REFUSED;
       case STOPPED -> Miss.HUNG;
       case FAILED, ABORTED -> Miss.FAILED;
       default -> null;

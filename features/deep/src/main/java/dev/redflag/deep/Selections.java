@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the JVMs of an ordinary run have selected, and so what a repetition may run. */
 final class Selections {
@@ -20,7 +21,7 @@ final class Selections {
   private record Key(String jvm, String number) {}
 
   /** A class that sets up other classes, and the id of its method if that serves a whole suite. */
-  private record SetUp(Key key, String className, String id) {}
+  private record SetUp(Key key, String className, String id, boolean isBefore) {}
 
   private final Map<Key, Map<String, String>> parameters = new HashMap<>();
   private final Map<Key, Set<String>> ids = new HashMap<>();
@@ -39,9 +40,14 @@ final class Selections {
                 new Gson()
                     .fromJson(line.value(), new TypeToken<Map<String, String>>() {}.getType()));
         case SELECTED -> ids.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(line.value());
-        case SUITE_SET_UP -> {
+        case SUITE_SET_UP, SUITE_TEAR_DOWN -> {
           String[] words = line.value().split(" ", 2);
-          setUps.add(new SetUp(new Key(line.jvm(), words[0]), line.subject(), words[1]));
+          setUps.add(
+              new SetUp(
+                  new Key(line.jvm(), words[0]),
+                  line.subject(),
+                  words[1],
+                  line.kind() == TestLog.Kind.SUITE_SET_UP));
         }
         default -> {}
       }
@@ -73,6 +79,23 @@ final class Selections {
             .distinct()
             .toList();
     return new TestSelection(List.copyOf(containers), parametersOf(key), selected, suiteSetUps);
+  }
+
+  /** Returns a class that has set up the tests of a launch but may not do so again, if any. */
+  @Nullable String missingSetUpOf(TestClass.Launch launch) {
+    Key key = new Key(launch.id(), launch.settings());
+    return setUps.stream()
+        .filter(
+            setUp ->
+                setUp.key.jvm.equals(key.jvm) && setUp.isBefore && !maySetUp.test(setUp.className))
+        .filter(
+            setUp ->
+                setUp.key.equals(key)
+                    || launch.framework() != Framework.TESTNG
+                    || (!setUp.id.isEmpty() && suiteOf(setUp.key).equals(suiteOf(key))))
+        .map(SetUp::className)
+        .findFirst()
+        .orElse(null);
   }
 
   private Map<String, String> parametersOf(Key key) {

@@ -87,11 +87,17 @@ final class StepLedger {
                         + ". Use a supported version, or set the option "
                         + step.option.key()
                         + " to false.";
+              } else if (hasOwnJvm
+                  && firstFault.isEmpty()
+                  && detail.startsWith(ExploredTest.JVM_ENDED)) {
+                firstFault = test + " lost its worker: " + detail + ". " + adviceFor(miss, detail);
               }
             });
     if (hasOwnJvm
         && !result.hasChecked()
-        && result.leftOut().values().stream().anyMatch(miss -> miss != RepetitionResult.Miss.HUNG)
+        && result.leftOut().values().stream()
+            .anyMatch(
+                miss -> miss != RepetitionResult.Miss.HUNG && miss != RepetitionResult.Miss.REFUSED)
         && cause.isEmpty()) {
       cause = result.cause();
       failedSuite = repetition.origin.suite;
@@ -107,6 +113,11 @@ final class StepLedger {
 
   boolean hasLeftOut(String test) {
     return missed.containsKey(test);
+  }
+
+  /** Returns true if the guard has left the step a test. */
+  boolean hasUnrefusedTest() {
+    return planned.stream().anyMatch(test -> missed.get(test) != RepetitionResult.Miss.REFUSED);
   }
 
   int countPlanned() {
@@ -143,12 +154,10 @@ final class StepLedger {
       return null;
     }
     String advice =
-        missed.containsValue(RepetitionResult.Miss.REFUSED)
-            ? RepetitionResult.Miss.REFUSED.advice
-            : suite.adviceForServers()
-                + " Otherwise name them in not-repeated, or set the option "
-                + step.option.key()
-                + " to false.";
+        suite.adviceForServers()
+            + " Otherwise name them in not-repeated, or set the option "
+            + step.option.key()
+            + " to false.";
     return broken(
         step,
         "its tests passed in the ordinary run, but none passed again"
@@ -183,6 +192,8 @@ final class StepLedger {
                     new Reason(miss, miss.hasThrown() ? "" : details.getOrDefault(test, "")),
                     key -> new TreeSet<>())
                 .add(test));
+    // The advice on consent names the refused tests.
+    byReason.keySet().removeIf(reason -> reason.miss == RepetitionResult.Miss.REFUSED);
     List<Gap> gaps = new ArrayList<>();
     byReason.forEach(
         (reason, tests) ->
@@ -197,9 +208,7 @@ final class StepLedger {
                             describe(reason.miss, reason.detail),
                             names.apply(tests),
                             reason.miss.hasThrown() ? firstEndOf(tests) : "",
-                            reason.detail.equals(ExploredTest.NO_SECOND_THREAD)
-                                ? "More time would not change that."
-                                : reason.miss.advice))));
+                            adviceFor(reason.miss, reason.detail)))));
     if (!followers.isEmpty()) {
       gaps.add(
           new Gap(
@@ -224,6 +233,17 @@ final class StepLedger {
                       isOutOfTime ? " Try a larger total, or select fewer tests." : "")));
     }
     return gaps;
+  }
+
+  private static String adviceFor(RepetitionResult.Miss miss, String detail) {
+    if (miss != RepetitionResult.Miss.NOT_EXPLORED
+        || detail.isEmpty()
+        || detail.equals(ExploredTest.OUT_OF_TIME)) {
+      return miss.advice;
+    }
+    return detail.contains("OutOfMemoryError")
+        ? "Give the tests a larger -Xmx."
+        : "More time would not change that.";
   }
 
   private long costOf(RepetitionResult.Miss miss, String detail, int tests) {

@@ -367,7 +367,7 @@ class DeepRunTest {
     assertThat(run.notices())
         .extracting(Notice::text)
         .contains(
-            "not repeated, because they write to an address outside loopback: A#a, A$In#b. If repeated calls are safe for mail.example, name it in the option allowed-hosts.");
+            "2 tests use mail.example, which is outside loopback. If its contents may change, add --allowed-hosts=mail.example. Not repeated: A#a, A$In#b.");
   }
 
   @Test
@@ -396,7 +396,7 @@ class DeepRunTest {
     passed("B#b", 0);
     Stream.of(1, 2, 3, 4, 5).forEach(i -> passed(name + i, 0, "PROCESS sh"));
     Run run = execute(Map.of());
-    assertThat(answer).containsPattern("a process: A#\\w+1, A#\\w+2 and 3 more\\.");
+    assertThat(answer).containsPattern("Not repeated: A#\\w+1, A#\\w+2 and 3 more\\.");
     assertThat(run.notices()).anyMatch(notice -> notice.text().contains(name + 5));
   }
 
@@ -643,7 +643,7 @@ class DeepRunTest {
 
     execute(Map.of());
 
-    assertThat(answer).contains("(zones.example): A#a. Name a safe host");
+    assertThat(answer).contains("add --allowed-hosts=zones.example. Not repeated: A#a.");
   }
 
   @Test
@@ -668,7 +668,7 @@ class DeepRunTest {
 
     assertThat(answer.split("Not checked:\n", -1)[1].lines().takeWhile(line -> !line.isEmpty()))
         .satisfiesExactly(
-            line -> assertThat(line).contains("start a process", "run a step alone"),
+            line -> assertThat(line).contains("another process (sh)", "@Twins"),
             line -> assertThat(line).contains("failed in the ordinary run", "Make them pass"),
             line ->
                 assertThat(line)

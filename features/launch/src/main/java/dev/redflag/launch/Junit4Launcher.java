@@ -1,7 +1,9 @@
 package dev.redflag.launch;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.tests.Reflective;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs classes with JUnit 4, which also runs the tests of JUnit 3. */
@@ -24,18 +26,38 @@ final class Junit4Launcher implements TestLauncher {
         Reflective.load("org.junit.runner.Request")
             .getMethod("classes", Class[].class)
             .invoke(null, (Object) types);
+    Object runner = Reflective.get(request, "getRunner");
+    Object all = Reflective.get(runner, "getDescription");
+    request =
+        Reflective.load("org.junit.runner.Request")
+            .getMethod("runner", Reflective.load("org.junit.runner.Runner"))
+            .invoke(null, runner);
     if (!isWorker) {
+      TestSelection renamed = tests.withRenamed(leavesOf(all).toList());
       request =
-          Reflective.get(request, "filterWith", Junit4Filter.of(each -> leadsTo(each, tests)));
+          Reflective.get(
+              request,
+              "filterWith",
+              Junit4Filter.of(each -> leavesOf(each).anyMatch(renamed::includes)));
     }
-    result = Reflective.get(Reflective.create("org.junit.runner.JUnitCore"), "run", request);
+    Object core = Reflective.create("org.junit.runner.JUnitCore");
+    for (String name : BuildListeners.namesIn(tests.parameters())) {
+      Object listener = Reflective.create(name);
+      if (isWorker) {
+        Reflective.call(
+            listener, "testRunStarted", all); // It may set tests up, but must report none.
+      } else {
+        Reflective.call(core, "addListener", listener);
+      }
+    }
+    result = Reflective.get(core, "run", request);
   }
 
-  private static boolean leadsTo(Object description, TestSelection tests) {
+  private static Stream<String> leavesOf(Object description) {
     List<?> children = (List<?>) Reflective.get(description, "getChildren");
     return children.isEmpty()
-        ? tests.includes(String.valueOf(Reflective.call(description, "getDisplayName")))
-        : children.stream().anyMatch(child -> leadsTo(child, tests));
+        ? Stream.of(String.valueOf(Reflective.call(description, "getDisplayName")))
+        : children.stream().flatMap(Junit4Launcher::leavesOf);
   }
 
   @Override

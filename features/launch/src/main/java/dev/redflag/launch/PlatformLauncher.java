@@ -4,7 +4,10 @@ import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs classes on the JUnit Platform, one test at a time. */
@@ -70,12 +73,32 @@ public final class PlatformLauncher implements TestLauncher {
   private static Object filterOf(TestSelection tests) throws ReflectiveOperationException {
     Method includedIf =
         Reflective.load(PLATFORM + "engine.FilterResult").getMethod("includedIf", boolean.class);
+    IdentityHashMap<Object, TestSelection> byEngine = new IdentityHashMap<>();
     return Callbacks.implement(
         Reflective.load(PLATFORM + "launcher.PostDiscoveryFilter"),
         "apply",
         node ->
             includedIf.invoke(
-                null, tests.includes(Reflective.get(node, "getUniqueId").toString())));
+                null,
+                byEngine
+                    .computeIfAbsent(rootOf(node), root -> tests.withRenamed(idsBelow(root)))
+                    .includes(idOf(node))));
+  }
+
+  private static String idOf(Object node) {
+    return Reflective.get(node, "getUniqueId").toString();
+  }
+
+  private static Object rootOf(Object node) {
+    Object parent = Reflective.orNull(Reflective.call(node, "getParent"));
+    return parent == null ? node : rootOf(parent);
+  }
+
+  private static List<String> idsBelow(Object root) {
+    return ((Set<?>) Reflective.get(root, "getChildren"))
+        .stream()
+            .flatMap(child -> Stream.concat(Stream.of(idOf(child)), idsBelow(child).stream()))
+            .toList();
   }
 
   /** Session listeners stay, because they set up what tests need. */

@@ -1,5 +1,6 @@
 package dev.redflag.launch;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs classes with TestNG. */
 final class TestNgLauncher implements TestLauncher {
+
+  private static final String TRANSFORMER = "org.testng.IAnnotationTransformer";
 
   private @Nullable Object listener;
 
@@ -29,7 +32,15 @@ final class TestNgLauncher implements TestLauncher {
     Reflective.call(testNg, "setXmlSuites", new ArrayList<>(List.of(TestNgSuite.of(tests))));
     Method addListener = listenerMethodOf(testNg.getClass());
     addListener.invoke(testNg, results);
-    addListener.invoke(testNg, softDependencies());
+    boolean hasTransformer = false;
+    for (String name : BuildListeners.namesIn(tests.parameters())) {
+      Object ofBuild = Reflective.create(name);
+      hasTransformer |= Reflective.load(TRANSFORMER).isInstance(ofBuild);
+      addListener.invoke(testNg, ofBuild);
+    }
+    if (!hasTransformer) { // TestNG has room for only one.
+      addListener.invoke(testNg, softDependencies());
+    }
     Reflective.call(testNg, "run");
   }
 
@@ -46,7 +57,7 @@ final class TestNgLauncher implements TestLauncher {
    * on.
    */
   private static Object softDependencies() throws ClassNotFoundException {
-    Class<?> transformer = Reflective.load("org.testng.IAnnotationTransformer");
+    Class<?> transformer = Reflective.load(TRANSFORMER);
     Class<?> testAnnotation = Reflective.load("org.testng.annotations.ITestAnnotation");
     return Callbacks.implement(
         transformer,

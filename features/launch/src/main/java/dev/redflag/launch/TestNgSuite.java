@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Builds the suite of TestNG that runs a selection. Each key of its parameters starts with the
@@ -43,6 +44,17 @@ final class TestNgSuite {
     Reflective.call(test, "setName", isTaken ? name + ' ' + earlier.size() : name);
     Reflective.call(test, "setParameters", parametersOf("test", tests));
     Reflective.call(test, "setXmlClasses", classes);
+    for (String kind : List.of("Included", "Excluded")) {
+      parametersOf(kind, tests)
+          .keySet()
+          .forEach(group -> Reflective.call(test, "add" + kind + "Group", group));
+    }
+    parametersOf("define", tests).keySet().stream()
+        .map(key -> key.split(" ", 2))
+        .collect(
+            Collectors.groupingBy(
+                words -> words[0], Collectors.mapping(words -> words[1], Collectors.toList())))
+        .forEach((group, members) -> Reflective.call(test, "addMetaGroup", group, members));
     for (Object type : classes) {
       setIfPossible(type, "setXmlTest", test);
     }

@@ -1,6 +1,7 @@
 package dev.redflag.rows;
 
 import dev.redflag.agent.context.EntryMethod;
+import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
@@ -80,7 +81,22 @@ final class RehearsedCall implements Execution.Subject {
       List<String> usedKeys,
       boolean dependsOnCache,
       boolean hasStaleCache,
-      @Nullable String damage) {}
+      @Nullable String damage) {
+    /** Returns this result without its races if an effect was refused, which changes the call. */
+    Result after(@Nullable Effect refused) {
+      return refused == null
+          ? this
+          : new Result(
+              Rehearsal.Extent.STOPPED,
+              List.of(),
+              refused.clause(),
+              changedHolders,
+              usedKeys,
+              dependsOnCache,
+              hasStaleCache,
+              damage);
+    }
+  }
 
   /** Rehearses the call, and reports the data races between its threads. The hooks are on. */
   Result run() {

@@ -1,5 +1,7 @@
 package dev.redflag.rows;
 
+import dev.redflag.agent.guard.Effect;
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
@@ -27,6 +29,7 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -190,7 +193,9 @@ final class Rehearser implements RowEvents, Rehearsing {
       return null;
     }
 
-    String obstacle = stacks.obstacle();
+    Effect open = setting.rounds().guard().openStore();
+    String obstacle =
+        open == null ? stacks.obstacle() : setting.rounds().guard().leaveOut(test.name(), open);
     obstacle = obstacle == null ? setting.gate().obstacle() : obstacle;
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
@@ -240,8 +245,16 @@ final class Rehearser implements RowEvents, Rehearsing {
     try {
       if (!hasDoneDamage) { // The test may have waited for the turn of such a rehearsal.
         hasRehearsed = true;
-        RehearsedCall.Result result = new RehearsedCall(setting, chosen.call, chosen.test).run();
-        Hidden.run(() -> record(chosen, result));
+        Guard.Repetition guarded =
+            Objects.requireNonNull(
+                Hidden.call(() -> setting.rounds().guard().begin(chosen.test.name(), false)));
+        RehearsedCall.Result result;
+        try {
+          result = new RehearsedCall(setting, chosen.call, chosen.test).run();
+        } finally {
+          Hidden.run(guarded::close);
+        }
+        Hidden.run(() -> record(chosen, result.after(guarded.refused())));
       }
     } catch (RuntimeException | Error e) {
       Faults.caught("the rehearsal of ", chosen.call.name(), e);

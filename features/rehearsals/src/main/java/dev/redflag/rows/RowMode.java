@@ -46,7 +46,7 @@ public final class RowMode implements Feature {
     Aftereffects aftereffects = new Aftereffects();
     JdbcGate gate =
         new JdbcGate(
-            new DatabaseHosts(options.twins().rowHosts()),
+            new DatabaseHosts(options.twins().allowedHosts()),
             threads,
             table ->
                 Hidden.run(

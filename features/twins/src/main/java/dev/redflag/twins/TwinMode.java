@@ -1,6 +1,7 @@
 package dev.redflag.twins;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.options.Option;
@@ -48,6 +49,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
   private final NamePattern threadSafe;
   private final Instrumentation instrumentation;
   private final boolean scheduled;
+  private final Guard guard;
   private volatile @Nullable Parts parts;
   private volatile @Nullable TwinPass pass;
   private volatile boolean hasSeenMark;
@@ -60,7 +62,9 @@ public final class TwinMode implements ClassFileTransformer, Feature {
       ClassRoles classes,
       NamePattern threadSafe,
       Instrumentation instrumentation,
-      boolean scheduled) {
+      boolean scheduled,
+      Guard guard) {
+    this.guard = guard;
     this.options = options;
     this.classes = classes;
     this.threadSafe = threadSafe;
@@ -110,6 +114,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
                 roles,
                 log,
                 instrumentation::getAllLoadedClasses,
+                guard,
                 !scheduled && !Debugger.isPresent());
         TwinSelection selection =
             new TwinSelection(options.twins(), log, rounds, classes, this::instrument);

@@ -1,6 +1,8 @@
 package dev.redflag.twins;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.guard.Effect;
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.Reflective;
@@ -45,6 +47,7 @@ public final class TwinSelection {
   private final TwinOptions options;
   private final TwinLog log;
   private final Rounds rounds;
+  private final Guard guard;
   private final Runnable instrument;
   private final GlobalMocks globalMocks = new GlobalMocks();
   private final ClassValue<SwappedDoubles> swappedDoubles;
@@ -56,6 +59,7 @@ public final class TwinSelection {
   /** Creates the selection, given what instruments the project before the first twins. */
   public TwinSelection(
       TwinOptions options, TwinLog log, Rounds rounds, ClassRoles classes, Runnable instrument) {
+    this.guard = rounds.guard();
     this.swappedDoubles = SwappedDoubles.byClass(classes);
     this.options = options;
     this.log = log;
@@ -80,6 +84,9 @@ public final class TwinSelection {
                   whyOnce(type, method, second.test(), mark) != null
                       || (mark.isEmpty() && hasObstacle.getAsBoolean()),
               true);
+      if (runsOnce || mark.equals(TWINS)) {
+        Hidden.run(() -> guard.onOrdinaryRun(second.test(), mark.equals(TWINS)));
+      }
       rounds.prepare(runsOnce ? null : second);
       return !runsOnce;
     }
@@ -96,6 +103,9 @@ public final class TwinSelection {
       Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
     Mode mode = Hidden.get(() -> modeOf(type, method, name, obstacle), Mode.ONCE);
     decided.set(mode);
+    if (mode != Mode.LENIENT) {
+      Hidden.run(() -> guard.onOrdinaryRun(name, mode == Mode.STRICT));
+    }
     if (mode == Mode.ONCE) {
       rounds.cancel();
     } else {
@@ -150,9 +160,15 @@ public final class TwinSelection {
     } else if (globalMocks.get(type)) {
       return "its class uses the global mocks of MockK, PowerMock or JMockit";
     }
-    return swappedDoubles.get(type).appliesTo(method == null ? null : method.getName())
-        ? "it puts a mock or a fake into shared state"
-        : null;
+    Effect effect = mark.equals(TWINS) ? null : guard.obstacleTo(name);
+    if (effect != null) {
+      return guard.leaveOut(name, effect);
+    }
+    SwappedDoubles.Swaps swaps =
+        swappedDoubles.get(type).of(method == null ? null : method.getName());
+    // The assertions of a marked test count, and the guard does not stop its real calls.
+    String line = mark.equals(TWINS) ? swaps.any() : swaps.undone();
+    return line == null ? null : "it swaps a mock or a fake into shared state at " + line;
   }
 
   private boolean isExcluded(Class<?> type, String name, String mark) {

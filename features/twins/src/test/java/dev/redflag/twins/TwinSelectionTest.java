@@ -3,7 +3,10 @@ package dev.redflag.twins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.agent.options.OptionException;
+import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.instrument.config.NamePattern;
@@ -11,7 +14,9 @@ import dev.redflag.twins.TwinSelection.Mode;
 import dev.redflag.twins.round.Rounds;
 import dev.redflag.twins.round.TwinLog;
 import dev.redflag.twins.shared.CodeRoles;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TwinSelectionTest {
@@ -23,7 +28,9 @@ class TwinSelectionTest {
     public void sells() {}
 
     public void swaps() {
+      Thread.UncaughtExceptionHandler saved = Thread.getDefaultUncaughtExceptionHandler();
       Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {});
+      Thread.setDefaultUncaughtExceptionHandler(saved);
     }
   }
 
@@ -31,9 +38,9 @@ class TwinSelectionTest {
 
   private TwinSelection selection(boolean all, String... notTwinned) {
     Rounds rounds =
-        new Rounds(new CodeRoles(NamePattern.of("")), log, () -> new Class<?>[0], false);
+        new Rounds(new CodeRoles(NamePattern.of("")), log, () -> new Class<?>[0], guard(), false);
     return new TwinSelection(
-        new TwinOptions(all, "", List.of(notTwinned), List.of(), false, List.of()),
+        new TwinOptions(all, "", List.of(notTwinned), List.of(), false, List.of(), List.of()),
         log,
         rounds,
         new ClassRoles(BuildLayout.UNKNOWN),
@@ -73,10 +80,19 @@ class TwinSelectionTest {
         .isEqualTo(Mode.LENIENT);
     assertThat(log.summary().notTwinned())
         .extracting(Remark::reason)
+        .map(reason -> reason.replaceFirst(":\\d+$", ""))
         .containsExactly(
             "it is excluded",
             "it is excluded",
             "it is isolated",
-            "it puts a mock or a fake into shared state");
+            "it swaps a mock or a fake into shared state at TwinSelectionTest.java");
+  }
+
+  private static Guard guard() {
+    try {
+      return new Guard(Options.of(Map.of()));
+    } catch (IOException | OptionException e) {
+      throw new AssertionError(e);
+    }
   }
 }

@@ -28,7 +28,7 @@ record CommandSuite(Path directory, Path log, Map<Option, String> given, List<St
           Option.NOT_EXPLORED,
           Option.DISABLED_TESTS,
           Option.ALLOWED_HOSTS,
-          Option.ROW_HOSTS,
+          Option.ALLOWED_PATHS,
           Option.DETECTOR,
           Option.PREDICT,
           Option.SUPPRESSIONS,

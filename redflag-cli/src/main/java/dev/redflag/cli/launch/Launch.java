@@ -1,5 +1,8 @@
 package dev.redflag.cli.launch;
 
+import dev.redflag.agent.guard.BuildRecord;
+import dev.redflag.agent.guard.Guard;
+import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ClassArchiveFlags;
@@ -81,6 +84,9 @@ public final class Launch {
     try (SessionFolder session = session(options.texts())) {
       Process process;
       try (InterimReports interim = new InterimReports(() -> writeInterim(options, session))) {
+        if (Guard.isNeededBy(options.options())) {
+          BuildRecord.start(session.path(), OpenPorts.now());
+        }
         prepareExploration(options, session);
         interim.watch(session.path());
         process = ended(agent, session);

@@ -180,7 +180,7 @@ class RowsIT {
   @Tag("gate")
   void aKilledJvmLeavesNoRehearsedRow() throws IOException {
     String url = "-Durl=jdbc:h2:./office;WRITE_DELAY=0 ";
-    assertStatus(run("--rows", url + JUPITER + "Dying"), 9);
+    assertStatus(run("--rows --allowed-paths=.", url + JUPITER + "Dying"), 9);
     assertStatus(run("--quiet", url + JUPITER + "AfterDeath"), 0);
   }
 
@@ -315,7 +315,8 @@ class RowsIT {
   }
 
   private void assertJtaAgreesWithTwoConnections(String url) throws IOException {
-    Outcome outcome = run("--rows --only-project", url + FEEDS + "WithAgroal");
+    Outcome outcome =
+        run("--rows --only-project --allowed-hosts=localhost", url + FEEDS + "WithAgroal");
 
     assertStatus(outcome, 66);
     assertThat(outcome.stdout()).as(outcome.stderr()).contains("8 tests successful");
@@ -339,7 +340,7 @@ class RowsIT {
     try (PostgresServer server = PostgresServer.start(data)) {
       Outcome outcome =
           run(
-              "--rows",
+              "--rows --allowed-hosts=localhost",
               "-Durl=" + server.url() + "?user=" + PostgresServer.USER + ' ' + DEPOT + "Copying");
 
       assertThat(outcome.stdout()).contains("1 tests successful");

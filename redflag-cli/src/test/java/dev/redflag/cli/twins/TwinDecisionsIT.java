@@ -127,7 +127,10 @@ class TwinDecisionsIT {
         .contains("4 tests successful", " 0 containers failed");
     assertThat(result.twins().notTwinned())
         .hasSize(3)
-        .allMatch(test -> test.reason().equals("it puts a mock or a fake into shared state"));
+        .allMatch(
+            test ->
+                test.reason()
+                    .matches("it swaps a mock or a fake into shared state at \\w+.java:\\d+"));
     assertThat(result.status()).isZero();
   }
 

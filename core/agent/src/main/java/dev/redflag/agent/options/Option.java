@@ -68,14 +68,21 @@ public enum Option {
       OptionRow.of(
               Group.REPETITION,
               ValueType.CLASSES,
-              "More hosts that the tests which deep repeats may write to, and whose databases a rehearsal may use, with * and ?.")
-          .defaultText("only loopback")
+              "More hosts whose contents a repeated test may change, each as HOST or HOST:PORT, with * and ? in the host.")
+          .defaultText("the servers on loopback that the build starts")
+          .everydayIn(Frontend.DEEP)),
+  ALLOWED_PATHS(
+      OptionRow.of(
+              Group.REPETITION,
+              ValueType.ANY_PATHS,
+              "More files and directories that a repeated test may change, such as an embedded database.")
+          .defaultText("what the build creates, and its own and the temporary directories")
           .everydayIn(Frontend.DEEP)),
   TWINS(
       OptionRow.of(
               Group.TWINS,
               ValueType.FLAG,
-              "Run each test in two threads at once, and report the races on what main code shares. Side effects happen twice, and a test that fails without a finding is skipped.")
+              "Run each test in two threads at once, and report the races on what main code shares. A test that fails without a finding is skipped.")
           .requires(Mode.ALL_EVENTS)
           .idleIn(Mode.REPLAY)),
   THREAD_SAFE(
@@ -96,15 +103,9 @@ public enum Option {
       OptionRow.of(
               Group.TWINS,
               ValueType.FLAG,
-              "Rehearse the tests' calls into services, and report the races on database rows. Rehearsed rows are rolled back, but other side effects repeat.")
+              "Rehearse the tests' calls into services, and report the races on database rows. Rehearsed rows are rolled back.")
           .requires(Mode.ALL_EVENTS)
           .idleIn(Mode.REPLAY)),
-  ROW_HOSTS(
-      OptionRow.of(
-              Group.TWINS,
-              ValueType.CLASSES,
-              "More hosts whose databases a rehearsal may use, with * and ?.")
-          .defaultText("embedded and loopback databases")),
   EXPLORE(
       OptionRow.of(
               Group.EXPLORATION,

@@ -75,6 +75,14 @@ final class PathValues {
     return List.copyOf(paths);
   }
 
+  static List<Path> paths(String option, String text) throws OptionException {
+    List<Path> paths = new ArrayList<>();
+    for (String name : names(text)) {
+      paths.add(path(option, name));
+    }
+    return List.copyOf(paths);
+  }
+
   static List<Path> sourceRoots(String option, String text) throws OptionException {
     List<Path> directories = new ArrayList<>();
     for (String name : names(text)) {

@@ -1,7 +1,7 @@
 package dev.redflag.agent.options;
 
 import dev.redflag.text.TestPattern;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +13,9 @@ import org.jspecify.annotations.NullMarked;
  * @param notTwinned the patterns of the tests that run once
  * @param notRepeated the patterns of the tests that no mode repeats
  * @param rows whether the calls of the tests are rehearsed on their database
- * @param rowHosts the patterns of the hosts, besides loopback, that repeated calls may reach
+ * @param allowedHosts the patterns of the hosts that repetitions may use, each followed by its port
+ *     if it has one
+ * @param allowedPaths the files and directories that repetitions may change
  */
 @NullMarked
 public record TwinOptions(
@@ -22,10 +24,9 @@ public record TwinOptions(
     List<String> notTwinned,
     List<String> notRepeated,
     boolean rows,
-    List<String> rowHosts) {
+    List<String> allowedHosts,
+    List<Path> allowedPaths) {
   static TwinOptions of(OptionValues values) throws OptionException {
-    List<String> hosts = new ArrayList<>(values.patterns(Option.ROW_HOSTS));
-    hosts.addAll(values.patterns(Option.ALLOWED_HOSTS));
     return new TwinOptions(
         isOn(
             Option.TWINS,
@@ -35,7 +36,8 @@ public record TwinOptions(
         values.patterns(Option.NOT_TWINNED),
         values.patterns(Option.NOT_REPEATED),
         isOn(Option.ROWS, values, ""),
-        List.copyOf(hosts));
+        values.patterns(Option.ALLOWED_HOSTS),
+        values.list(Option.ALLOWED_PATHS, Path.class));
   }
 
   /** A JVM that runs schedules twins only the marked tests, because assertions count there. */

@@ -44,6 +44,7 @@ public record ValueType(Kind kind, String placeholder, String noun, long min, lo
   static final ValueType INPUT_FILE = of(Kind.INPUT_FILE, "FILE", "");
   static final ValueType OUTPUT_FILE = of(Kind.OUTPUT_FILE, "FILE", "");
   public static final ValueType CODE = of(Kind.CODE, "FILE", "");
+  static final ValueType ANY_PATHS = of(Kind.ANY_PATHS, "PATH", "");
   static final ValueType DIRECTORY = of(Kind.DIRECTORY, "DIR", "");
   static final ValueType OUTPUT_DIRECTORY = of(Kind.OUTPUT_DIRECTORY, "DIR", "");
   static final ValueType SOURCE_ROOTS = of(Kind.SOURCE_ROOTS, "DIR", "");
@@ -83,6 +84,8 @@ public record ValueType(Kind kind, String placeholder, String noun, long min, lo
     OUTPUT_DIRECTORY(Syntax.PATH),
     READABLE_FILES(Syntax.PATHS),
     CODE(Syntax.PATHS),
+    /** Files and directories that need not exist. */
+    ANY_PATHS(Syntax.PATHS),
     SOURCE_ROOTS(Syntax.PATHS);
 
     private final Syntax syntax;
@@ -178,6 +181,7 @@ public record ValueType(Kind kind, String placeholder, String noun, long min, lo
       case OUTPUT_FILE -> PathValues.outputFile(option, text);
       case OUTPUT_DIRECTORY -> PathValues.outputDirectory(option, text);
       case READABLE_FILES -> PathValues.readableFiles(option, noun, text);
+      case ANY_PATHS -> PathValues.paths(option, text);
       case CODE -> PathValues.code(option, text);
       case SOURCE_ROOTS -> PathValues.sourceRoots(option, text);
     };

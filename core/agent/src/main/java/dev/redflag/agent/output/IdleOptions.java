@@ -47,9 +47,7 @@ public record IdleOptions(
         && RunNotices.all().stream().noneMatch(n -> n.kind() == Notice.Kind.SKIPPED_TEST)) {
       report("no test ran", Option.FAIL_TESTS, Option.DISABLED_TESTS);
     }
-    if (!options.twins().rows() && options.deep() == null && options.repeat() == null) {
-      report("no call was to be rehearsed. Add the option rows", Option.ROW_HOSTS);
-    }
+
     if (!isBuildTool) {
       report("no JVM of Maven or Gradle would have been left unchecked", Option.CHECK_BUILD_TOOL);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,24 @@ public final class TestControls {
    */
   public boolean isUnselected(String id) {
     return extension.isUnselected(id) || observer.isUnselected(id);
+  }
+
+  /** Reports that JUnit 4 is about to set up a class. */
+  public void onClass(String name) {
+    observer.onClass(name);
+  }
+
+  /** Returns the message of the skip that replaces a test's failure, or null if it counts. */
+  public @Nullable String skipInPlaceOf(@Nullable String test, @Nullable Object thrown) {
+    String reason =
+        (test == null || thrown instanceof RaceFailure) ? null : observer.whyStopped(test);
+    return reason == null ? null : "Redflag does not repeat this test, because " + reason + ".";
+  }
+
+  /** Returns true if Redflag has kept one of some tests from running in full. */
+  public boolean hasStoppedAny(Supplier<List<String>> tests) {
+    return observer != TestObserver.NONE
+        && tests.get().stream().anyMatch(test -> observer.whyStopped(test) != null);
   }
 
   public boolean isDisabled(Class<?> c, @Nullable Method method) {

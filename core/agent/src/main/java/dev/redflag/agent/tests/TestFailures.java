@@ -75,9 +75,9 @@ public final class TestFailures {
     return extension;
   }
 
-  /** Sets the observer of all tests. Call this before the instrumentation starts. */
-  public void observe(TestObserver only) {
-    observer = only;
+  /** Adds an observer of all tests. Call this before the instrumentation starts. */
+  public void observe(TestObserver added) {
+    observer = observer == TestObserver.NONE ? added : new TestObservers(observer, added);
   }
 
   public TestObserver observer() {

@@ -59,6 +59,11 @@ public interface TestNode {
     return Set.of();
   }
 
+  /** Returns the tests on which this one declares a dependency, as {@code Class#method}. */
+  default List<String> prerequisites() {
+    return List.of();
+  }
+
   /**
    * Returns true if the test's class declares an order, so that its tests may need the earlier
    * ones.

@@ -16,6 +16,9 @@ public interface TestObserver {
     TWINS
   }
 
+  /** Reports that JUnit 4, which has no containers, is about to set up a class. */
+  default void onClass(String name) {}
+
   /** Reports that a test, a method that sets up tests, or a container of tests starts. */
   default void onStart(TestCase test) {}
 
@@ -37,6 +40,11 @@ public interface TestObserver {
   /** Returns true if the test or the container of this name is skipped, without a notice. */
   default boolean leavesOut(String name) {
     return false;
+  }
+
+  /** Returns why Redflag has kept a test from running in full, as a clause, or else null. */
+  default @Nullable String whyStopped(String test) {
+    return null;
   }
 
   /** Returns true if the ordinary run has not run the test or the set-up method with this id. */

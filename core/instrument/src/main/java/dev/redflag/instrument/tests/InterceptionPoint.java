@@ -19,6 +19,7 @@ public enum InterceptionPoint {
   JUPITER_INVOKE(Kind.ENTRY, "TestMethodTestDescriptor invokeTestMethod("),
   JUPITER_TEAR_DOWN(Kind.ENTRY, "TestMethodTestDescriptor invokeAfter"),
 
+  JUNIT4_ADD_LISTENER(Kind.LAST_ARGUMENT, "RunNotifier addListener("),
   JUNIT4_STARTED(Kind.LAST_ARGUMENT, "RunNotifier fireTestStarted("),
   JUNIT4_FAILURE(Kind.ENTRY, "RunNotifier fireTestFailure("),
   JUNIT4_FINISHED(Kind.LAST_ARGUMENT, "RunNotifier fireTestFinished("),
@@ -34,6 +35,7 @@ public enum InterceptionPoint {
   JUNIT3_INVOKE(Kind.CALL_RECEIVER, "TestCase runBare( runTest"),
   JUNIT3_TEAR_DOWN(Kind.CALL_RECEIVER, "TestCase runBare( tearDown"),
 
+  TESTNG_ADD_LISTENER(Kind.LAST_ARGUMENT, "TestNG addListener("),
   TESTNG_SWITCHED(Kind.LAST_ARGUMENT, "Reporter setCurrentTestResult("),
   TESTNG_LISTENERS(
       Kind.LAST_ARGUMENT, "Invoker|BaseInvoker|TestInvoker runInvokedMethodListeners("),

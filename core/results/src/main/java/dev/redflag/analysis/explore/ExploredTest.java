@@ -38,6 +38,9 @@ public record ExploredTest(
   /** The start of the reason for a test that only the test JVM can set up. */
   public static final String FAILED_IN_WORKER = "its class failed in a worker JVM";
 
+  /** The start of the reason for a test whose worker has died. */
+  public static final String JVM_ENDED = "its JVM ended with status ";
+
   /** Why a search stopped. If several searches are added up, the first kind counts. */
   public enum Stopped implements Keyed {
     FAILURE,

@@ -9,9 +9,10 @@ public interface OutputListener {
   /**
    * Is called before the attempt, and may refuse it by throwing.
    *
-   * @param target an address or a {@link ProcessBuilder}
+   * @param target an address, a {@link ProcessBuilder} or a {@link ProcessHandle}
+   * @param port the port of an address that has none of its own
    */
-  void onOutput(Object target) throws Exception;
+  void onOutput(String protocol, Object target, int port) throws Exception;
 
   /**
    * Is called before a method of the JDK opens, moves or deletes a file, and may refuse that by

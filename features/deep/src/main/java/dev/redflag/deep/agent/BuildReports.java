@@ -1,5 +1,6 @@
 package dev.redflag.deep.agent;
 
+import dev.redflag.agent.guard.FileChange;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.run.Notice;
 import java.io.IOException;
@@ -33,7 +34,8 @@ public final class BuildReports {
    * Copies a file that the current thread is about to replace, and returns true if it is such a
    * report.
    */
-  boolean keep(@Nullable Path file) {
+  boolean keep(@Nullable FileChange change) {
+    Path file = (change != null && change.kind() == FileChange.Kind.WRITE) ? change.path() : null;
     if (file == null || !Files.isRegularFile(file) || !isReporting() || !seen.add(file)) {
       return false;
     }

@@ -8,7 +8,6 @@ import dev.redflag.deep.frameworks.TestOrigins;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.instrument.Instrumentation;
-import java.lang.instrument.UnmodifiableClassException;
 import java.redflag.AgentMain;
 import java.redflag.JvmHook;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +37,7 @@ final class DeepJvm {
     }
     this.watch = new TestWatch(log, plan, options.explore().worker());
     run.context().tests().observe(watch);
+    run.context().guard().listen(log::addEffect);
     this.recorder =
         (plan == null && !options.explore().worker()) ? new JvmRecorder(log, options) : null;
     if (recorder != null) {
@@ -51,13 +51,8 @@ final class DeepJvm {
   void start() {
     Instrumentation instrumentation = run.instrumentation();
     Overlaps overlaps = new Overlaps();
-    JvmHook.watch(new EffectWatch(run, watch, log, plan), overlaps, watch.entered);
-    try {
-      OutputPatch.install(instrumentation);
-      FilePatch.install(instrumentation);
-    } catch (ClassNotFoundException | UnmodifiableClassException e) {
-      throw new IllegalStateException("the sockets and files of this JDK cannot be watched", e);
-    }
+    JvmHook.watchEntries(overlaps, watch.entered);
+    JvmHook.watchOutput(new EffectWatch(run, watch, log, plan));
     if (recorder != null) {
       instrumentation.addTransformer(
           new MethodMarks(run.roles(), log, overlaps, recorder::onFrameworkLoad), true);

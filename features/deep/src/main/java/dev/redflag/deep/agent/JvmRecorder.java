@@ -62,8 +62,12 @@ final class JvmRecorder implements TestOrigins.Listener {
   }
 
   @Override
-  public void onSuiteSetUp(String className, String id, Map<String, String> parameters) {
-    log.addOnce(TestLog.Kind.SUITE_SET_UP, className, numberOf(parameters) + ' ' + id);
+  public void onSuiteSetUp(
+      String className, String id, Map<String, String> parameters, boolean isBefore) {
+    log.addOnce(
+        isBefore ? TestLog.Kind.SUITE_SET_UP : TestLog.Kind.SUITE_TEAR_DOWN,
+        className,
+        numberOf(parameters) + ' ' + id);
   }
 
   @Override
@@ -75,6 +79,9 @@ final class JvmRecorder implements TestOrigins.Listener {
         key,
         String.join(" ", origin.framework().name(), origin.engine(), origin.container()));
     origin.limits().forEach(limit -> log.addOnce(TestLog.Kind.valueOf(limit.name()), key, ""));
+    origin
+        .prerequisites()
+        .forEach(earlier -> log.addOnce(TestLog.Kind.PREREQUISITE, key, TestPlan.keyOf(earlier)));
     recordJvm(TestId.classOf(key));
   }
 

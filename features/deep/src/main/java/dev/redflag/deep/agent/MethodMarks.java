@@ -32,6 +32,7 @@ public final class MethodMarks implements ClassFileTransformer {
 
   static final int COUNT = 1 << 20;
 
+  private static final String HOOK = "java/redflag/JvmHook";
   private static final List<String> STATEMENTS = List.of("createStatement", "prepareStatement");
 
   /** The methods of JDBC that take the text of a statement. */
@@ -171,21 +172,16 @@ public final class MethodMarks implements ClassFileTransformer {
         public void visitCode() {
           super.visitCode();
           if (isMain || isTest) {
-            super.visitMethodInsn(
-                Opcodes.INVOKESTATIC, OutputPatch.HOOK, "onProjectCode", "()V", false);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "onProjectCode", "()V", false);
           }
           if (isMain || isStatement) {
             super.visitLdcInsn(mark);
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, OutputPatch.HOOK, "onEntry", "(I)V", false);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "onEntry", "(I)V", false);
           }
           if (hasSql) {
             super.visitVarInsn(Opcodes.ALOAD, 1);
             super.visitMethodInsn(
-                Opcodes.INVOKESTATIC,
-                OutputPatch.HOOK,
-                "onStatement",
-                "(Ljava/lang/String;)V",
-                false);
+                Opcodes.INVOKESTATIC, HOOK, "onStatement", "(Ljava/lang/String;)V", false);
           }
         }
 

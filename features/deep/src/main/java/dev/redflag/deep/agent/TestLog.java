@@ -1,12 +1,12 @@
 package dev.redflag.deep.agent;
 
+import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.run.Notice;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +49,8 @@ public final class TestLog {
      * id of its method if that serves the whole suite.
      */
     SUITE_SET_UP,
+    /** The class tears down other classes of TestNG. The value is as for its set-up. */
+    SUITE_TEAR_DOWN,
     /** The test has passed. The value has its milliseconds, and those of the set-up before it. */
     PASSED,
     /** The test or the class has failed. The value may have the exception. */
@@ -59,16 +61,18 @@ public final class TestLog {
     CONCURRENT,
     /** Two threads of the test have shared a class of the project. */
     SHARING,
+    /** The test, or the set-up of the class, used this port, which was open before the build. */
+    SERVER,
     /** The test, or the set-up of the class, wrote to this host. */
     HOST,
     /** The test, or the set-up of the class, started this program. */
     PROCESS,
-    /** The test, or the set-up of the class, replaced, moved or deleted this file. */
+    /** The test, or the set-up of the class, changed this file of the user. */
     FILE,
     /** The heap has run out during the test. */
     FULL_HEAP,
-    /** The value is a file of the user, which no longer looks old, because it was appended to. */
-    APPENDED,
+    /** The test depends on the test in the value. */
+    PREREQUISITE,
     /** The value has the name of a copy, and then the report that this JVM has replaced. */
     REPORT,
     /** The test has called this method of main code, which wrote to a database. */
@@ -87,6 +91,14 @@ public final class TestLog {
 
   /** One line of the log of a JVM. */
   public record Line(String jvm, Kind kind, String subject, String value) {
+    /** Returns the effect that this line reports, if it reports one. */
+    public @Nullable Effect effect() {
+      return switch (kind) {
+        case SERVER, HOST, PROCESS, FILE -> new Effect(Effect.Kind.valueOf(kind.name()), value);
+        default -> null;
+      };
+    }
+
     /** Returns the words of the value as numbers. */
     public List<Integer> numbers() {
       return value.isEmpty()
@@ -128,14 +140,8 @@ public final class TestLog {
     }
   }
 
-  /** Returns the values of one kind that any JVM has logged in this log's directory. */
-  List<String> valuesOfAllJvms(Kind kind) {
-    try {
-      return (directory == null ? List.<Line>of() : readAll(directory))
-          .stream().filter(line -> line.kind == kind).map(Line::value).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  void addEffect(String test, Effect effect) {
+    addOnce(Kind.valueOf(effect.kind().name()), TestPlan.keyOf(test), effect.target());
   }
 
   /**

@@ -43,8 +43,6 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
    * @param tests what the framework may run
    * @param followers the tests that run as twins after all others were rehearsed
    * @param properties the system properties to set first
-   * @param oldFiles files that existed before the ordinary run, although they have changed since
-   * @param since when the ordinary run started; earlier files belong to the user
    * @param deadline until when the first test may start, because the start is then paid for
    * @param end when a test that still runs is stopped
    * @param patience by test, how many milliseconds it may wait at one line
@@ -56,8 +54,6 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
       TestSelection tests,
       Set<String> followers,
       Map<String, String> properties,
-      Set<String> oldFiles,
-      long since,
       long deadline,
       long end,
       Map<String, Long> patience,

@@ -1,5 +1,6 @@
 package dev.redflag.deep.agent;
 
+import dev.redflag.agent.guard.Causes;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestId;
@@ -7,9 +8,7 @@ import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.runtime.thread.Contacts;
 import dev.redflag.runtime.thread.TestCase;
-import dev.redflag.runtime.thread.Work;
 import java.redflag.JvmHook;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,15 +47,14 @@ final class TestWatch implements TestObserver {
   /** The starts of what is running, the outermost first. Guarded by this, like all below. */
   private final Map<TestCase, Start> running = new LinkedHashMap<>();
 
-  /** The effects between two tests, of which either class may be the cause. */
-  private final Set<OutsideEffect> unclaimed = new HashSet<>();
+  private final Causes causes = new Causes();
 
   /** A class that was set up gets its tear-down, even after its time. */
   private final Set<String> admittedClasses = new HashSet<>();
 
   private final Set<String> ended = new HashSet<>();
   private final StepOrder order;
-  private String lastClass = "";
+
   private String lastAdmitted = "";
   private long lastEnd = now();
   private long events;
@@ -105,8 +103,10 @@ final class TestWatch implements TestObserver {
   synchronized void stop(UnaryOperator<String> lines) {
     isStopped = true;
     // JUnit 4 reports no class, but asks for its tests before it sets it up.
-    (running.isEmpty() ? List.of(lastAdmitted) : causes(null))
-        .forEach(name -> log.add(TestLog.Kind.STOPPED, name, lines.apply(name)));
+    (running.isEmpty() ? List.of(lastAdmitted) : causes.of(null))
+        .stream()
+            .map(TestPlan::keyOf)
+            .forEach(name -> log.add(TestLog.Kind.STOPPED, name, lines.apply(name)));
   }
 
   @Override
@@ -154,9 +154,7 @@ final class TestWatch implements TestObserver {
     JvmHook.onTestStart();
     order.onStart(test.name());
     running.put(test, new Start(now(), new HeapProbe()));
-    lastClass = TestId.classOf(TestPlan.keyOf(test.name()));
-    unclaimed.forEach(effect -> charge(lastClass, effect));
-    unclaimed.clear();
+    causes.onStart(test);
     if (test.isRunningTest()) {
       hasStartedTest |=
           plan == null
@@ -192,6 +190,7 @@ final class TestWatch implements TestObserver {
       TestCase test, boolean isTest, TestExtension.@Nullable Result result) {
     events++;
     Start start = running.remove(test);
+    causes.onFinish(test);
     String key = TestPlan.keyOf(test.name());
     if (start == null || result == null || isWorker) {
       return;
@@ -244,33 +243,5 @@ final class TestWatch implements TestObserver {
     running.keySet().stream()
         .filter(TestCase::isRunningTest)
         .forEach(test -> log.addOnce(TestLog.Kind.WRITER, TestPlan.keyOf(test.name()), method));
-  }
-
-  /** Charges an effect to every test that may be its cause, given the work of its thread. */
-  synchronized void charge(@Nullable Work work, OutsideEffect effect) {
-    if (running.isEmpty()) {
-      unclaimed.add(effect);
-    }
-    causes(work).forEach(name -> charge(name, effect));
-  }
-
-  /** Returns the running tests, or else the class that is being set up or has ended last. */
-  private List<String> causes(@Nullable Work work) {
-    List<TestCase> causes = new ArrayList<>(running.keySet());
-    if (causes.stream().anyMatch(TestCase::isRunningTest)) {
-      causes.removeIf(TestCase::isRunningContainer);
-    } else if (!causes.isEmpty()) {
-      causes.subList(0, causes.size() - 1).clear();
-    }
-    List<String> names = new ArrayList<>(causes.isEmpty() ? List.of(lastClass) : List.of());
-    if (work != null && work.source() == Work.Source.TASK) {
-      causes.add(work.test()); // The test may have ended before its task.
-    }
-    causes.forEach(cause -> names.add(TestPlan.keyOf(cause.name())));
-    return names;
-  }
-
-  private void charge(String name, OutsideEffect effect) {
-    log.addOnce(effect.kind(), name, effect.target());
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.deep.frameworks;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
@@ -48,13 +49,15 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
    * @param engine the outermost engine of the JUnit Platform, or a dash
    * @param container the outermost class or suite, or else the unique id of the outermost container
    * @param parameters the framework's settings
+   * @param prerequisites the tests on which it declares a dependency
    */
   public record Origin(
       Framework framework,
       String engine,
       String container,
       Map<String, String> parameters,
-      Set<Limit> limits) {}
+      Set<Limit> limits,
+      List<String> prerequisites) {}
 
   /** Receives the origins, with the detector's hooks off. */
   public interface Listener {
@@ -68,8 +71,10 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
      * Reports a class that sets up the tests of other classes too.
      *
      * @param id that of its method if that also serves tests with other settings, and else empty
+     * @param isBefore false if the method only tears them down
      */
-    void onSuiteSetUp(String className, String id, Map<String, String> parameters);
+    void onSuiteSetUp(
+        String className, String id, Map<String, String> parameters, boolean isBefore);
   }
 
   /** What is the same for all methods of a {@code <test>} element of TestNG. */
@@ -129,6 +134,8 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     Map<String, String> parameters = Objects.requireNonNullElse(known, Map.of());
     String id = PlatformNode.idOf(descriptor);
     listener.onSelected(id, parameters);
+    // A filter sees the tests of a parameterized class before they have an invocation.
+    listener.onSelected(id.replaceAll("/\\[class-template-invocation:#\\d+]", ""), parameters);
     String name = PlatformNode.nameOf(descriptor);
     if (name == null || !new PlatformNode(descriptor).isTest()) {
       return false;
@@ -144,7 +151,13 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     String container = PlatformNode.selectorOf(path.get(path.size() - 2));
     listener.onTest(
         name,
-        new Origin(Framework.JUPITER, PlatformNode.engineOf(root), container, parameters, limits));
+        new Origin(
+            Framework.JUPITER,
+            PlatformNode.engineOf(root),
+            container,
+            parameters,
+            limits,
+            new PlatformNode(descriptor).prerequisites()));
     return true;
   }
 
@@ -164,17 +177,28 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     String name = Junit4Node.nameOf(description);
     select(description);
     String container = suites.getOrDefault(name, TestId.classOf(name));
-    listener.onSelected(container, Map.of()); // A runner may announce no test before it runs.
-    listener.onTest(name, new Origin(Framework.JUNIT4, "-", container, Map.of(), limitsOfRunner()));
+    listener.onSelected(
+        container, BuildListeners.parameters()); // A runner may announce no test before it runs.
+    listener.onTest(
+        name,
+        new Origin(
+            Framework.JUNIT4,
+            "-",
+            container,
+            BuildListeners.parameters(),
+            limitsOfRunner(),
+            List.of()));
     return true;
   }
 
   /** A runner that has several tests per method may show only that method to a filter. */
   private void select(Object description) {
-    listener.onSelected(String.valueOf(Reflective.call(description, "getDisplayName")), Map.of());
+    listener.onSelected(
+        String.valueOf(Reflective.call(description, "getDisplayName")),
+        BuildListeners.parameters());
     String[] test = ExploredTest.methodOf(Junit4Node.nameOf(description)).split("#", 2);
     if (test.length == 2 && load(test[0]) != null) {
-      listener.onSelected(test[1] + '(' + test[0] + ')', Map.of());
+      listener.onSelected(test[1] + '(' + test[0] + ')', BuildListeners.parameters());
     }
   }
 
@@ -194,10 +218,11 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
       return false;
     }
     boolean isShared = TestNgNode.hasAnnotation(method, TestNgContext.SHARED_SET_UP);
+    boolean isBefore = TestNgNode.hasAnnotation(method, "Before\\w+");
     String className = TestId.classOf(name);
     if (isOnPlatform) {
       if (isShared) {
-        listener.onSuiteSetUp(className, "", Map.of());
+        listener.onSuiteSetUp(className, "", Map.of(), isBefore);
       }
       return false;
     }
@@ -209,7 +234,8 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
       listener.onSuiteSetUp(
           className,
           TestNgNode.hasAnnotation(method, "(Before|After)Suite") ? id : "",
-          settings.parameters);
+          settings.parameters,
+          isBefore);
     } else if (TestNgNode.isOfTest(result)) {
       Set<Limit> limits = limitsOfRunner();
       String container = className;
@@ -222,7 +248,14 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
         }
       }
       listener.onTest(
-          name, new Origin(Framework.TESTNG, "-", container, settings.parameters, limits));
+          name,
+          new Origin(
+              Framework.TESTNG,
+              "-",
+              container,
+              settings.parameters,
+              limits,
+              new TestNgNode(result).prerequisites()));
     }
     return true;
   }

@@ -10,6 +10,7 @@ import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.explore.tests.ControlledTests;
 import dev.redflag.explore.tests.ControlledTests.Admission;
+import java.lang.reflect.Proxy;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -94,8 +95,19 @@ final class TestNgExploration implements FrameworkAdapter {
     if (tests.isWorker()) {
       return listener.getClass().getName().startsWith("org.testng.")
           ? listener
-          : ExploredFrameworks.muted(type);
+          : onlyStarting(listener, type);
     }
     return runs == null ? listener : runs.listenerFor(listener, type);
+  }
+
+  /** Returns a listener that may set tests up, but learns of no result. */
+  private static Object onlyStarting(Object listener, Class<?> type) {
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, method, arguments) ->
+            method.getName().matches("on(Start|ExecutionStart|BeforeClass)")
+                ? method.invoke(listener, arguments)
+                : null);
   }
 }

@@ -3,6 +3,7 @@ package dev.redflag.explore.tests;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +38,11 @@ final class ClassContext {
     if (ordered) {
       earlier.add(test.id());
     }
+  }
+
+  /** Returns true if a worker can run all these tests, given as {@code Class#method}. */
+  synchronized boolean canRepeat(Collection<String> tests) {
+    return earlier.stream().map(TestId::method).toList().containsAll(tests);
   }
 
   /** Returns the tests that a worker must run before the present one. */

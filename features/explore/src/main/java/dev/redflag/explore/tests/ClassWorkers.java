@@ -1,5 +1,6 @@
 package dev.redflag.explore.tests;
 
+import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -61,6 +62,9 @@ final class ClassWorkers {
   /** Whether the worker was started for a test that asks for stale reads. */
   private boolean weakMemory;
 
+  /** What the guard knew when the worker was started. */
+  private int guardVersion;
+
   ClassWorkers(Results results, String classPath, Supervisor supervisor) {
     this.classPath = classPath;
     this.results = results;
@@ -85,7 +89,8 @@ final class ClassWorkers {
           known(test.id()),
           context.earlier().stream().map(id -> known(id).path()).toList(),
           test.node().parameters(),
-          test.node().selectedInClass());
+          test.node().selectedInClass(),
+          test.isMarked());
     }
 
     @Override
@@ -118,6 +123,7 @@ final class ClassWorkers {
     String wanted = test.id().className();
     return worker != null
         && weakMemory == test.mark().weakMemory()
+        && guardVersion == results.guard().version()
         && (className.equals(wanted)
             || (shareable && !served.contains(wanted) && CachedApplications.areUsedBy(test)));
   }
@@ -135,6 +141,12 @@ final class ClassWorkers {
    * absence.
    */
   private SearchResult search(Job job, Limits limits) throws IOException {
+    if (!job.test.isMarked()
+        && !job.test.node().prerequisites().isEmpty()
+        && job.context.omitsEarlier()) {
+      close();
+      job.context.repeatEarlier();
+    }
     int known = reports.size();
     SearchResult alone = searchOnce(job, limits);
     boolean passes =
@@ -191,6 +203,7 @@ final class ClassWorkers {
   private boolean wasRefused(Reply reply) {
     ExploredTest test = reply.search().test();
     return !test.isExplored()
+        && reply.refused() == null
         && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
         && !supervisor.isOverdue();
   }
@@ -200,6 +213,7 @@ final class ClassWorkers {
     if (current == null || !serves(job.test)) {
       close();
       served.clear();
+      guardVersion = results.guard().version();
       weakMemory = job.test.mark().weakMemory();
       shareable = CachedApplications.areUsedBy(job.test);
       current = start(job);
@@ -210,6 +224,10 @@ final class ClassWorkers {
     shareable =
         shareable && served.size() < MAX_CLASSES && !CachedApplications.needTearDownOf(job.test);
     Reply reply = current.search(job.target(), limits);
+    Effect refused = reply.refused();
+    if (refused != null) {
+      results.guard().leaveOut(job.test.id().name(), refused);
+    }
     if (reply.search().damaged()) {
       close();
     }
@@ -224,7 +242,8 @@ final class ClassWorkers {
             "-cp",
             JvmArguments.classPathOf(type.getClassLoader(), classPath),
             ExploreMain.class.getName()));
-    WorkerCommand command = results.command(main, job.context.properties(), new byte[0]);
+    WorkerCommand command =
+        results.command(main, job.context.properties(), new byte[0]).guardedBy(results.guard());
     return Worker.start(
         job.test.mark().weakMemory() ? command.withWeakMemory() : command,
         reports::add,

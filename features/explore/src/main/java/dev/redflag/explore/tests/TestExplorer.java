@@ -1,5 +1,6 @@
 package dev.redflag.explore.tests;
 
+import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
@@ -150,6 +151,7 @@ public final class TestExplorer implements TestExtension {
             : explorations().decide(early, result);
     if (result == Result.SUCCESSFUL
         && !isExcluded(test)
+        && (test.isMarked() || effectOf(test) == null)
         && (explored == null || explored.canRunInWorker())) {
       contextOf(test.id().name()).onPassed(test);
     }
@@ -159,6 +161,7 @@ public final class TestExplorer implements TestExtension {
   private @Nullable Explored exploreLate(
       FoundTest test, TestCase execution, Result result, @Nullable ThreadUse use) {
     String reason;
+    Effect effect = test.isMarked() ? null : effectOf(test);
     if (use == null && !test.isMarked()) {
       return null;
     } else if (isExcluded(test)) {
@@ -168,6 +171,11 @@ public final class TestExplorer implements TestExtension {
       reason = Explorations.DID_NOT_PASS;
     } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
       reason = ExploredTest.NO_SECOND_THREAD;
+    } else if (effect != null) {
+      reason = results.guard().leaveOut(test.id().name(), effect);
+    } else if (!test.isMarked()
+        && !contextOf(test.id().name()).canRepeat(test.node().prerequisites())) {
+      reason = "it depends on a test that a worker JVM cannot repeat";
     } else {
       Explored explored =
           explorations()
@@ -190,6 +198,10 @@ public final class TestExplorer implements TestExtension {
   public boolean hasExplained(String test) {
     TestCase execution = executions.get(test);
     return explained.remove(test) || (execution != null && execution.contacts.usedThread);
+  }
+
+  private @Nullable Effect effectOf(FoundTest test) {
+    return results.guard().effectOf(test.id().name());
   }
 
   private boolean isExcluded(FoundTest test) {

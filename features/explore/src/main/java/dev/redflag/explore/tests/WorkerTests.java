@@ -1,5 +1,6 @@
 package dev.redflag.explore.tests;
 
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -44,6 +45,7 @@ public final class WorkerTests extends ControlledTests {
 
   private Supplier<@Nullable Throwable> firstFailure = () -> null;
   private String runningClass = "";
+  private Guard.@Nullable Repetition guarded;
 
   public WorkerTests(
       ControlledJvm jvm, WorkerChannel channel, Function<String, TestLauncher> launchers) {
@@ -55,6 +57,7 @@ public final class WorkerTests extends ControlledTests {
   /** Serves requests until the JVM is killed. */
   public void run() {
     request = ControlledJvm.unobserved(channel::next);
+    guard(!target().isRequested());
     System.setIn(InputStream.nullInputStream());
     output.install();
     Schedules.beginSetUp(wanted().className().hashCode());
@@ -159,6 +162,7 @@ public final class WorkerTests extends ControlledTests {
     } else if (target().earlier().stream().noneMatch(test::isAt)) {
       return Admission.SKIP;
     }
+    guard(true);
     Races.pause(true); // The races of an earlier test must not fail the requested one.
     return Admission.RUN;
   }
@@ -168,11 +172,30 @@ public final class WorkerTests extends ControlledTests {
     hasSeenTest = true;
     Races.pause(false);
     while (test.isAt(wanted().path())) {
+      guard(!target().isRequested());
       answer(
           current ->
               channel.serve(
                   current, new TestSubject(wanted().name(), target().paths(), body, output)));
     }
+  }
+
+  /** Starts or ends the refusal of effects, which spares only a test that asks for schedules. */
+  private void guard(boolean refuses) {
+    ControlledJvm.unobserved(
+        () -> {
+          Guard guard = jvm.results().guard();
+          Guard.Repetition open = guarded;
+          if (refuses && open == null) {
+            Guard.Repetition begun = guard.beginInAllThreads();
+            channel.follow(begun);
+            guarded = begun;
+          } else if (!refuses && open != null) {
+            open.close();
+            guarded = null;
+          }
+          return guard;
+        });
   }
 
   private interface Answer {

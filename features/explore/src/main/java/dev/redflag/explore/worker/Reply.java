@@ -1,5 +1,6 @@
 package dev.redflag.explore.worker;
 
+import dev.redflag.agent.guard.Effect;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.explore.search.SearchResult;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +11,21 @@ import org.jspecify.annotations.Nullable;
  * @param search the result so far. It also says why a test could not be reached.
  * @param replayed the failure of a replay
  * @param findings the number of findings in the worker's report file
+ * @param refused the effect that has ended the search
  */
 public record Reply(
-    int request, State state, SearchResult search, @Nullable Failure replayed, int findings) {
+    int request,
+    State state,
+    SearchResult search,
+    @Nullable Failure replayed,
+    int findings,
+    @Nullable Effect refused) {
+  /** Creates a reply without a refused effect. */
+  public Reply(
+      int request, State state, SearchResult search, @Nullable Failure replayed, int findings) {
+    this(request, state, search, replayed, findings, null);
+  }
+
   /** How far a request has got. */
   public enum State {
     RUNNING,

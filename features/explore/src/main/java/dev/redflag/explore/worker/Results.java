@@ -1,5 +1,6 @@
 package dev.redflag.explore.worker;
 
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ExploreOptions;
@@ -36,6 +37,7 @@ public final class Results {
   private final Map<Option, String> texts;
   private final ExplorationLog log;
   private final FindingPrinter printer;
+  private final Guard guard;
   private final Suppressions suppressions;
   private final long seed;
 
@@ -50,7 +52,9 @@ public final class Results {
       Map<Option, String> texts,
       ExplorationLog log,
       FindingPrinter printer,
+      Guard guard,
       Suppressions suppressions) {
+    this.guard = guard;
     this.options = options;
     this.texts = texts;
     this.log = log;
@@ -70,6 +74,10 @@ public final class Results {
     return options.reporting().layout();
   }
 
+  public Guard guard() {
+    return guard;
+  }
+
   public ExplorationLog log() {
     return log;
   }
@@ -81,7 +89,7 @@ public final class Results {
 
   /** Returns the command of a worker with this JVM's options. */
   public WorkerCommand command(List<String> main, Map<String, String> properties, byte[] input) {
-    return new WorkerCommand(texts, options.reporting().layout(), main, properties, input);
+    return new WorkerCommand(texts, options.reporting().layout(), main, properties, input, null);
   }
 
   /** Explores the program to its verdict, and records the result. */

@@ -167,7 +167,7 @@ public final class Worker implements OtherJvm {
           result.test().stoppedBy(result.test().stopped(), ExploredTest.OUT_OF_TIME);
       return new Reply(request.number(), Reply.State.DONE, result.endedWith(test, false), null, 0);
     }
-    String why = alive ? null : "its JVM ended with status " + process.exitValue() + endOfLog();
+    String why = alive ? null : ExploredTest.JVM_ENDED + process.exitValue() + endOfLog();
     SearchResult result = unfinished(name, last, request, why);
     if (!alive
         && !isClosed

@@ -1,6 +1,8 @@
 package dev.redflag.explore.worker;
 
 import com.google.gson.Gson;
+import dev.redflag.agent.guard.Effect;
+import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.output.ExplorationLog;
@@ -25,9 +27,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A worker JVM's end of its connection. Callers have the detector's hooks off. */
@@ -46,6 +51,9 @@ public final class WorkerChannel {
   private long lastProgress;
   private boolean wasAnalyzing;
   private int races;
+
+  /** The repetitions of this JVM so far. */
+  private final List<Guard.Repetition> repetitions = new ArrayList<>();
 
   /** Starts to receive requests. The JVM halts when the JVM that has started it ends. */
   public WorkerChannel(Path directory, ExplorationLog log, Explorer explorer) {
@@ -103,6 +111,11 @@ public final class WorkerChannel {
     }
   }
 
+  /** Makes every reply after a refused effect of a repetition say only that. */
+  public void follow(Guard.Repetition repetition) {
+    repetitions.add(repetition);
+  }
+
   /** Runs the search or the replay of a request, and answers it. */
   public void serve(Request request, Subject subject) throws IOException {
     SearchResult start =
@@ -144,12 +157,27 @@ public final class WorkerChannel {
   private void reply(
       Request request, State state, SearchResult result, @Nullable Failure replayed) {
     try {
+      Effect refused =
+          repetitions.stream()
+              .flatMap(each -> Stream.ofNullable(each.refused()))
+              .findFirst()
+              .orElse(null);
       int now = Races.tallies().size();
-      if (state != State.RUNNING || now != races) {
+      if (state != State.RUNNING || now != races || refused != null) {
         races = now;
         JsonReport.write(log.report(), directory.report());
       }
-      Reply reply = new Reply(request.number(), state, result, replayed, races);
+
+      Reply reply =
+          refused == null
+              ? new Reply(request.number(), state, result, replayed, races)
+              : new Reply(
+                  request.number(),
+                  State.DONE,
+                  SearchResult.notExplored(result.test().test(), refused.clause()),
+                  null,
+                  races,
+                  refused);
       WholeFile.write(
           directory.reply(), out -> out.write(Printable.wellFormed(gson.toJson(reply))));
       lastProgress = System.nanoTime();

@@ -14,7 +14,7 @@ final class ThreadLocals {
   /** Returns the variables that have a value in the current thread. It initializes none. */
   @SuppressWarnings("unchecked") // Each value returns to the variable that it came from.
   static Map<ThreadLocal<Object>, Object> ofCurrentThread() {
-    Map<ThreadLocal<Object>, Object> values = new IdentityHashMap<>();
+    IdentityHashMap<ThreadLocal<Object>, Object> values = new IdentityHashMap<>();
     Object locals = Reflective.field(Thread.currentThread(), "threadLocals");
     if (locals != null && Reflective.field(locals, "table") instanceof Object[] table) {
       for (Object slot : table) {

@@ -98,11 +98,13 @@ public final class Loan {
     String host = hosts.refusedHostOf(String.valueOf(connection.getMetaData().getURL()));
     if (DatabaseHosts.UNKNOWN.equals(host)) {
       throw stop(
-          "the database's URL does not show its host, and the option row-hosts does not name "
+          "the database's URL does not show its host, and the option allowed-hosts does not name "
               + Excerpt.quoted(DatabaseHosts.UNKNOWN));
     } else if (host != null) {
       throw stop(
-          "the database's host " + Excerpt.quoted(host) + " is not named in the option row-hosts");
+          "the database's host "
+              + Excerpt.quoted(host)
+              + " is not named in the option allowed-hosts");
     } else if (!connection.getMetaData().supportsSavepoints()) {
       throw stop("the database has no savepoints");
     }

@@ -169,7 +169,7 @@ class H2RehearsalTest extends RehearsalContract {
                 });
     Loan refusing = new Loan(new DatabaseHosts(List.of()), List.of(), relation, () -> true);
     assertThat(catchThrowable(() -> refusing.open("source", () -> far)))
-        .hasMessageContainingAll("'far.invalid'", "row-hosts");
+        .hasMessageContainingAll("'far.invalid'", "allowed-hosts");
     assertThat(calls).containsExactly("getMetaData", "close");
   }
 

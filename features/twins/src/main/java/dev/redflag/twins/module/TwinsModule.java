@@ -32,7 +32,12 @@ public final class TwinsModule implements FeatureModule {
     Contributions parts = run.context().contributions();
     TwinMode twins =
         new TwinMode(
-            options, run.roles(), run.threadSafe(), run.instrumentation(), parts.isScheduled());
+            options,
+            run.roles(),
+            run.threadSafe(),
+            run.instrumentation(),
+            parts.isScheduled(),
+            run.context().guard());
     parts.addHooks(twins);
     parts.addAdapters((framework, features) -> new TwinAdapter(twins, framework, features));
     parts.addToSharing(sharing -> sharing.withTwins(twins.summary()));

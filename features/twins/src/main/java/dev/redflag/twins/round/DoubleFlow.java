@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -117,6 +119,21 @@ final class DoubleFlow {
     }
   }
 
+  /**
+   * An instruction of test code that installs a double.
+   *
+   * @param way the field or the method through which it stores
+   * @param line its file and line
+   * @param keepsResult whether the test keeps what the call returns, which may be the earlier
+   *     object
+   */
+  private record Swap(
+      @Nullable AbstractInsnNode insn,
+      String way,
+      String line,
+      boolean isInTestMethod,
+      boolean keepsResult) {}
+
   private record Call(MethodNode method, List<Integer> arguments) {}
 
   /** What a call returns, and whether it stores a double in any object. */
@@ -139,10 +156,20 @@ final class DoubleFlow {
   private final IdentityHashMap<AbstractInsnNode, Integer> contents = new IdentityHashMap<>();
 
   /** The calls and stores of test code that install a double, and those that pass on none. */
-  private final Set<String> installs = new HashSet<>();
+  private final Set<Swap> installs = new LinkedHashSet<>();
 
   private final Set<String> others = new HashSet<>();
-  private boolean swaps;
+
+  /** By way of storing, the instructions of test code that use it. */
+  private final Map<String, Set<AbstractInsnNode>> uses = new HashMap<>();
+
+  /** The instructions of test code that have put a double into shared state. */
+  private final Set<Swap> swaps = new LinkedHashSet<>();
+
+  /** Counts the stores into shared state, so that a caller notices those of its callees. */
+  private int sharedStores;
+
+  private boolean inTestMethod;
   private boolean hasMocks;
   private boolean learned;
 
@@ -163,6 +190,7 @@ final class DoubleFlow {
     unassigned = isLast ? SHARED : 0;
     learned = false;
     effects.clear();
+    inTestMethod = false;
   }
 
   /** Forgets what was learned about another test. */
@@ -173,14 +201,54 @@ final class DoubleFlow {
   }
 
   void forgetSwaps() {
-    swaps = false;
+    swaps.clear();
+    uses.clear();
     effects.clear();
     installs.clear();
     others.clear();
   }
 
-  boolean hasSwap() {
-    return swaps || !Collections.disjoint(installs, others);
+  /**
+   * Reports that the callbacks around a test have been interpreted, and that its method follows.
+   */
+  void startTestMethod() {
+    inTestMethod = true;
+    effects.clear();
+  }
+
+  /** Returns the line of the first store of a double that the twins may share, if there is one. */
+  @Nullable String firstSwap() {
+    return allSwaps().map(Swap::line).findFirst().orElse(null);
+  }
+
+  /** Returns the line of a swap that one twin could undo at the wrong time, if there is one. */
+  @Nullable String firstUndoneSwap() {
+    return allSwaps().filter(this::isUndoneEarly).map(Swap::line).findFirst().orElse(null);
+  }
+
+  private boolean isUndoneEarly(Swap swap) {
+    Set<AbstractInsnNode> all = uses.getOrDefault(swap.way, Set.of());
+    return swap.isInTestMethod
+        ? (swap.keepsResult || all.size() > 1)
+        : all.stream().anyMatch(insn -> !insn.equals(swap.insn) && followsAction(insn));
+  }
+
+  /** Returns true if a method has main code do something else before an instruction. */
+  private boolean followsAction(AbstractInsnNode insn) {
+    return Stream.iterate(insn.getPrevious(), Objects::nonNull, AbstractInsnNode::getPrevious)
+        .anyMatch(
+            each ->
+                each instanceof MethodInsnNode call
+                    && call.desc.endsWith(")V")
+                    && !call.name.equals("<init>")
+                    && !isLibrary(call.owner)
+                    && !isTestCode(call.owner)
+                    && !UNKNOWN_STORES.matcher(call.name).matches());
+  }
+
+  private Stream<Swap> allSwaps() {
+    return Stream.concat(
+        swaps.stream(), installs.stream().filter(swap -> others.contains(swap.way)));
   }
 
   /** Returns true if this pass has found a fact that earlier code may depend on. */
@@ -248,7 +316,7 @@ final class DoubleFlow {
         new Analyzer<>(new Step(type, call, effect, depth, resultDepth))
             .analyze(type.name, call.method);
       } catch (AnalyzerException e) {
-        swaps = true;
+        swaps.add(new Swap(null, "", String.valueOf(type.sourceFile), true, true));
       }
     }
     return effect;
@@ -256,6 +324,7 @@ final class DoubleFlow {
 
   /** Interprets one call. */
   private final class Step extends BasicInterpreter {
+    private final ClassNode type;
     private final boolean inTest;
     private final Call call;
     private final Effect effect;
@@ -269,6 +338,7 @@ final class DoubleFlow {
 
     Step(ClassNode type, Call call, Effect effect, int depth, int resultDepth) {
       super(Opcodes.ASM9);
+      this.type = type;
       this.inTest = isTestCode(type.name);
       this.call = call;
       this.effect = effect;
@@ -319,8 +389,8 @@ final class DoubleFlow {
           || (!isTestCode(name) && !FAKE_NAMES.matcher(name).matches() && !isInFileOfTest(name))) {
         return false;
       }
-      ClassNode type = classOf(name);
-      return Stream.concat(type.interfaces.stream(), Stream.ofNullable(type.superName))
+      ClassNode created = classOf(name);
+      return Stream.concat(created.interfaces.stream(), Stream.ofNullable(created.superName))
           .anyMatch(parent -> !VALUE_TYPES.contains(parent));
     }
 
@@ -351,7 +421,9 @@ final class DoubleFlow {
           assign(field, value);
           note(insn, field.owner + '.' + field.name, (kindsOf(value) & MOCKED) != 0);
         }
-        swaps |= (kindsOf(value) & MOCKED) != 0 && !isTestCode(field.owner);
+        int before = sharedStores;
+        sharedStores += ((kindsOf(value) & MOCKED) != 0 && !isTestCode(field.owner)) ? 1 : 0;
+        noteUse(insn, field.owner + '.' + field.name, before);
         return plain;
       } else if (insn instanceof FieldInsnNode field) {
         return as(plain, isTestCode(field.owner) ? kindsOf(field) : partOf(kindsOf(value)));
@@ -379,7 +451,9 @@ final class DoubleFlow {
       if (insn instanceof FieldInsnNode field && isTestCode(field.owner)) {
         assign(field, second);
       } else if (insn instanceof FieldInsnNode field) {
+        int before = sharedStores;
         note(insn, field.owner + '.' + field.name, store(first, kindsOf(first), kindsOf(second)));
+        noteUse(insn, field.owner + '.' + field.name, before);
       }
       return as(super.binaryOperation(insn, first, second), kindsOf(first));
     }
@@ -388,7 +462,9 @@ final class DoubleFlow {
     public BasicValue ternaryOperation(
         AbstractInsnNode insn, BasicValue array, BasicValue index, BasicValue value)
         throws AnalyzerException {
+      int before = sharedStores;
       store(array, kindsOf(array), kindsOf(value));
+      noteUse(insn, "[]", before);
       return super.ternaryOperation(insn, array, index, value);
     }
 
@@ -398,7 +474,7 @@ final class DoubleFlow {
         return false;
       }
       effect.stores = true;
-      swaps |= (targetKinds & SHARED) != 0;
+      sharedStores += (targetKinds & SHARED) == 0 ? 0 : 1;
       hold(target, MOCKED);
       return true;
     }
@@ -411,9 +487,35 @@ final class DoubleFlow {
       }
     }
 
+    /** Notes an instruction that was interpreted, given the count of shared stores before it. */
+    private void noteUse(AbstractInsnNode insn, String way, int storesBefore) {
+      if (!inTest) {
+        return;
+      }
+      uses.computeIfAbsent(way, key -> new HashSet<>()).add(insn);
+      if (sharedStores > storesBefore) {
+        int next = insn.getNext() == null ? Opcodes.NOP : insn.getNext().getOpcode();
+        boolean keepsResult =
+            insn instanceof MethodInsnNode
+                && (next == Opcodes.ASTORE
+                    || next == Opcodes.PUTFIELD
+                    || next == Opcodes.CHECKCAST);
+        swaps.add(new Swap(insn, way, lineOf(insn), inTestMethod, keepsResult));
+      }
+    }
+
+    private String lineOf(AbstractInsnNode insn) {
+      for (AbstractInsnNode each = insn; each != null; each = each.getPrevious()) {
+        if (each instanceof LineNumberNode number) {
+          return type.sourceFile + ':' + number.line;
+        }
+      }
+      return type.name.replace('/', '.') + '.' + call.method.name;
+    }
+
     private void note(AbstractInsnNode insn, String way, boolean installsDouble) {
       if (inTest && installsDouble) {
-        installs.add(way);
+        installs.add(new Swap(insn, way, lineOf(insn), inTestMethod, false));
         seenWithDouble.add(insn);
       } else if (inTest && !seenWithDouble.contains(insn)) {
         others.add(way);
@@ -431,7 +533,10 @@ final class DoubleFlow {
       BasicValue plain = super.naryOperation(insn, values);
       List<Integer> kinds = values.stream().map(this::kindsOf).toList();
       if (insn instanceof MethodInsnNode method) {
-        return as(plain, invoke(method, values, kinds, plain != null && plain.isReference()));
+        int before = sharedStores;
+        int result = invoke(method, values, kinds, plain != null && plain.isReference());
+        noteUse(insn, wayOf(method.owner + '.' + method.name + method.desc, values), before);
+        return as(plain, result);
       } else if (insn instanceof InvokeDynamicInsnNode lambda
           && lambda.bsmArgs.length > 1
           && lambda.bsmArgs[1] instanceof Handle body) {
@@ -444,7 +549,9 @@ final class DoubleFlow {
             arguments.add(hasMocks ? SHARED | MOCKED : SHARED);
           }
           if (body.getTag() != Opcodes.H_NEWINVOKESPECIAL) {
+            int before = sharedStores;
             follow(body.getOwner(), body.getName(), body.getDesc(), arguments, resultDepth);
+            noteUse(insn, body.getOwner() + '.' + body.getName() + body.getDesc(), before);
           }
         }
         return as(plain, FRESH | (inTest ? MOCKED : union(kinds, 0) & MOCKED));

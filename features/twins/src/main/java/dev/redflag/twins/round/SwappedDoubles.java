@@ -18,9 +18,8 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Recognizes the tests of one class that put a mock or a fake into state that outlives them. One
- * twin would restore the real object while the other relies on the mock, so such a test runs once.
- * Callers have the hooks off.
+ * Finds the lines at which the tests of one class put a mock or a fake into state that outlives
+ * them. Callers have the hooks off.
  */
 public final class SwappedDoubles {
   private static final Pattern AROUND_EACH_TEST =
@@ -49,7 +48,7 @@ public final class SwappedDoubles {
   private final List<ClassNode> classes = new ArrayList<>();
   private final List<Code> beforeAll = new ArrayList<>();
   private final List<Code> aroundEach = new ArrayList<>();
-  private final Map<String, Boolean> results = new HashMap<>();
+  private final Map<String, Swaps> results = new HashMap<>();
 
   /** Creates the analysis of a test class, given what says whether a class is test code. */
   SwappedDoubles(Class<?> test, ClassFiles files, Predicate<String> isTestCode) {
@@ -127,13 +126,24 @@ public final class SwappedDoubles {
     return marks != null && marks.stream().anyMatch(mark -> wanted.matcher(mark.desc).matches());
   }
 
-  /** Returns true if a test method, or any method if the name is null, may swap in a double. */
-  public synchronized boolean appliesTo(@Nullable String test) {
+  /**
+   * Where a test swaps in a double, each as a file and a line, or null.
+   *
+   * @param any the first such line. Each twin would then use the double of the other.
+   * @param undone such a line if the twins could mislead later tests. A test method that puts the
+   *     earlier object back may have saved the double of the other twin. Set-ups and tear-downs are
+   *     nested, but a tear-down that acts on the double before it restores would act on the real
+   *     object.
+   */
+  public record Swaps(@Nullable String any, @Nullable String undone) {}
+
+  /** Returns the swaps of a test method, or of any method if the name is null. */
+  public synchronized Swaps of(@Nullable String test) {
     return results.computeIfAbsent(test == null ? "" : test, this::analyze);
   }
 
-  private boolean analyze(String test) {
-    List<Code> run = new ArrayList<>(aroundEach);
+  private Swaps analyze(String test) {
+    List<Code> run = new ArrayList<>();
     for (ClassNode type : classes) {
       type.methods.stream()
           .filter(
@@ -147,13 +157,15 @@ public final class SwappedDoubles {
     do {
       pass(run, true);
     } while (flow.hasLearned());
-    return flow.hasSwap();
+    return new Swaps(flow.firstSwap(), flow.firstUndoneSwap());
   }
 
   private void pass(List<Code> run, boolean isLast) {
     flow.startPass(isLast);
     beforeAll.forEach(code -> flow.enter(code.type, code.method));
     flow.forgetSwaps(); // A double of the whole class stays until all its tests have ended.
+    aroundEach.forEach(code -> flow.enter(code.type, code.method));
+    flow.startTestMethod();
     run.forEach(code -> flow.enter(code.type, code.method));
   }
 }

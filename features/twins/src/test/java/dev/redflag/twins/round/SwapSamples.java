@@ -42,6 +42,31 @@ final class SwapSamples {
     void orders() {}
   }
 
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface AfterEach {}
+
+  static final class Nested {
+    Mailer saved;
+
+    @BeforeEach
+    void swap() {
+      saved = SwapProduct.standard;
+      SwapProduct.standard = new Silent();
+    }
+
+    @AfterEach
+    void restore() {
+      SwapProduct.standard = saved;
+    }
+
+    void orders() {}
+
+    void swapsAgain() {
+      saved = SwapProduct.standard;
+      SwapProduct.standard = new Silent();
+    }
+  }
+
   static Mailer current;
 
   @Mock Mailer mock;
@@ -64,6 +89,24 @@ final class SwapSamples {
 
   void staticStore() {
     SwapProduct.standard = mock;
+  }
+
+  void savedAndRestored() {
+    Mailer saved = SwapProduct.standard;
+    SwapProduct.standard = mock;
+    bean.order();
+    SwapProduct.standard = saved;
+  }
+
+  void exchangedAndKept() {
+    Mailer saved = SwapProduct.exchange(mock);
+    bean.orderWith(saved);
+  }
+
+  void restoredByHelper() {
+    install(mock);
+    bean.order();
+    install(SwapProduct.REAL);
   }
 
   void instanceStore() {

@@ -8,11 +8,40 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A test runs once exactly if it may put a double into state that the twins share. */
+/** Finds the lines at which a test may put a double into state that the twins share. */
 class SwappedDoublesTest {
-  private static boolean swaps(Class<?> test, String method) {
+  private static SwappedDoubles.Swaps swapsOf(Class<?> test, String method) {
     return new SwappedDoubles(test, new ClassFiles.OfLoader(test.getClassLoader()), name -> false)
-        .appliesTo(method);
+        .of(method);
+  }
+
+  private static boolean swaps(Class<?> test, String method) {
+    return swapsOf(test, method).any() != null;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "restoredInOwnObject",
+        "delegateOfTest",
+        "savedAndRestored",
+        "exchangedAndKept",
+        "restoredByHelper"
+      })
+  void aSwapThatTheTestUndoesIsNamedWithItsLine(String test) {
+    assertThat(swapsOf(SwapSamples.class, test).undone()).matches("SwapSamples\\.java:\\d+");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"staticStore", "setterOfBean", "lambdaAsFake", "reflection", "locator"})
+  void aSwapThatStaysMisleadsNoLaterTest(String test) {
+    assertThat(swapsOf(SwapSamples.class, test).undone()).isNull();
+  }
+
+  @Test
+  void aTearDownUndoesOnlyTheSwapOfItsSetUpSafely() {
+    assertThat(swapsOf(SwapSamples.Nested.class, "orders").undone()).isNull();
+    assertThat(swapsOf(SwapSamples.Nested.class, "swapsAgain").undone()).isNotNull();
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.redflag.agent.mode.frameworks.junit4;
 
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.tests.Reflective;
@@ -26,8 +27,14 @@ public final class Junit4Adapter implements FrameworkAdapter {
     Object value = event.passed();
     Junit4Skips skips = new Junit4Skips(features.controls);
     switch (event.point()) {
+      case JUNIT4_ADD_LISTENER -> unobserved(t -> value != null && BuildListeners.add(value));
       case JUNIT4_STARTED -> start(event.value());
-      case JUNIT4_FAILURE -> onFailure(event.argument(0));
+      case JUNIT4_FAILURE -> {
+        if (!features.onPlatform && tryReportAsSkip(event.receiver(), event.argument(0))) {
+          return event.returnIf(true);
+        }
+        onFailure(event.argument(0));
+      }
       case JUNIT4_FINISHED -> finish(event);
       case JUNIT4_IGNORED -> {
         return event.value().equals(true)
@@ -35,6 +42,7 @@ public final class Junit4Adapter implements FrameworkAdapter {
                 unobserved(t -> skips.trySkip(event.receiver(), event.argument(0))));
       }
       case JUNIT4_CLASS -> {
+        unobserved(t -> noteClass(event.receiver()));
         return event.returnIf(skips.trySkipAll(event.receiver(), event.argument(0)));
       }
       case JUNIT4_CHILDREN -> {
@@ -63,6 +71,39 @@ public final class Junit4Adapter implements FrameworkAdapter {
               features.tracker.start(
                   t, t, new Junit4Node(description), Junit4Node.nameOf(description), false));
     }
+  }
+
+  private boolean noteClass(Object runner) {
+    String name = Junit4Node.nameOf(Reflective.get(runner, "getDescription"));
+    // The runner of one set of parameters has no class in its name.
+    boolean isClass = !features.onPlatform && !name.startsWith("[");
+    if (isClass) {
+      features.controls.onClass(name);
+    }
+    return isClass;
+  }
+
+  private boolean tryReportAsSkip(Object notifier, Object failure)
+      throws ReflectiveOperationException {
+    Object description = Reflective.get(failure, "getDescription");
+    String skip =
+        unobserved(
+            t ->
+                features.controls.skipInPlaceOf(
+                    Junit4Node.nameOf(description), Reflective.call(failure, "getException")));
+    if (skip != null) {
+      Object assumption =
+          Reflective.type(notifier, "org.junit.internal.AssumptionViolatedException")
+              .getConstructor(String.class)
+              .newInstance(skip);
+      Reflective.call(
+          notifier,
+          "fireTestAssumptionFailed",
+          Reflective.type(notifier, "org.junit.runner.notification.Failure")
+              .getConstructors()[0]
+              .newInstance(description, assumption));
+    }
+    return skip != null;
   }
 
   private void onFailure(Object failure) {

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.FoundTest;
@@ -14,6 +15,7 @@ import dev.redflag.analysis.explore.ExploredTest;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -107,6 +109,11 @@ public record Junit4Node(Object source) implements TestNode {
       }
     }
     return "of its class";
+  }
+
+  @Override
+  public Map<String, String> parameters() {
+    return BuildListeners.parameters();
   }
 
   @Override

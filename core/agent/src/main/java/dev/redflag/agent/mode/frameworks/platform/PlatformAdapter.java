@@ -81,6 +81,18 @@ public final class PlatformAdapter implements FrameworkAdapter {
     if (thrown instanceof TestExtension.NotRun) {
       return judge(t, descriptor, type.getMethod("successful").invoke(null));
     }
+    String skip =
+        thrown instanceof Throwable
+                && type.getMethod("getStatus").invoke(result).toString().equals("FAILED")
+            ? features.controls.skipInPlaceOf(PlatformNode.nameOf(descriptor), thrown)
+            : null;
+    if (skip != null) {
+      Object aborted =
+          Reflective.type(result, "org.opentest4j.TestAbortedException")
+              .getConstructor(String.class, Throwable.class)
+              .newInstance(skip, thrown);
+      return judge(t, descriptor, type.getMethod("aborted", Throwable.class).invoke(null, aborted));
+    }
     Result own = Result.valueOf(type.getMethod("getStatus").invoke(result).toString());
     AssertionError error = features.tracker.finish(t, descriptor, own);
     if (error == null && own == Result.FAILED) {
@@ -107,7 +119,13 @@ public final class PlatformAdapter implements FrameworkAdapter {
         || Boolean.TRUE.equals(testSource(descriptor, features.extension::skipsMethod))) {
       return skip.invoke(null, "Redflag runs only one test in this JVM");
     }
-    if (features.controls.isUnselected(PlatformNode.idOf(descriptor)) || isLeftOut(descriptor)) {
+    if (features.controls.isUnselected(PlatformNode.idOf(descriptor))
+        || isLeftOut(descriptor)
+        || Boolean.TRUE.equals(
+            testSource(
+                descriptor,
+                (type, method) ->
+                    features.controls.hasStoppedAny(() -> JupiterOrder.before(type, method))))) {
       return skip.invoke(null, "Redflag does not repeat it in this JVM");
     }
     // It is null if the platform is older than 1.7, or the engine's tests are not Java methods.

@@ -206,6 +206,17 @@ public record PlatformNode(Object source) implements TestNode {
   }
 
   @Override
+  public List<String> prerequisites() {
+    if (!isKnownEarly()) {
+      return engineOf(source).equals("testng") ? new TestNgNode(source).prerequisites() : List.of();
+    }
+    Object method = JupiterIds.methodDescriptor(source);
+    return JupiterOrder.before(
+        (Class<?>) Reflective.get(method, "getTestClass"),
+        (Method) Reflective.get(method, "getTestMethod"));
+  }
+
+  @Override
   public boolean isOrdered(Class<?> type) {
     Object order = TestAnnotations.nearest(ORDERS, type, null);
     Object parameters = configuration();

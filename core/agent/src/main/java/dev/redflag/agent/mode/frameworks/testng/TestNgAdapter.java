@@ -4,6 +4,7 @@ import static dev.redflag.agent.mode.frameworks.testng.TestNgNode.RESULT;
 import static dev.redflag.agent.tests.Reflective.callAs;
 import static dev.redflag.agent.tests.TestTracker.unobserved;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
 import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.agent.mode.libraries.LibraryField;
@@ -32,6 +33,8 @@ public final class TestNgAdapter implements FrameworkAdapter {
   @Override
   public @Nullable Object intercept(Event event) throws Throwable {
     switch (event.point()) {
+      case TESTNG_ADD_LISTENER ->
+          unobserved(t -> event.passed() != null && BuildListeners.add(event.value()));
       case TESTNG_SWITCHED -> unobserved(t -> switchTo(t, event.passed()));
       case TESTNG_LISTENERS -> onInvocation(event);
       case TESTNG_NOTIFY -> {
@@ -186,12 +189,31 @@ public final class TestNgAdapter implements FrameworkAdapter {
             declared);
   }
 
+  private void skipIfStopped(Object result) throws ReflectiveOperationException {
+    String skip =
+        Objects.equals(callAs(result, RESULT, "getStatus"), TestNgNode.FAILURE)
+            ? features.controls.skipInPlaceOf(
+                TestNgNode.nameOf(result), callAs(result, RESULT, "getThrowable"))
+            : null;
+    if (skip != null) {
+      Class<?> type = Reflective.type(result, RESULT);
+      type.getMethod("setThrowable", Throwable.class)
+          .invoke(
+              result,
+              Reflective.type(result, "org.testng.SkipException")
+                  .getConstructor(String.class)
+                  .newInstance(skip));
+      type.getMethod("setStatus", int.class).invoke(result, TestNgNode.SKIP);
+    }
+  }
+
   /** Finishes the running method, and returns its result, which a finding may have changed. */
   public Object judge(ThreadState t, Object result) throws ReflectiveOperationException {
     TestNode running =
         (features.onPlatform || features.extension.isRepeating())
             ? null
             : features.tracker.running(t);
+    skipIfStopped(result);
     AssertionError error = null;
     if (running != null) {
       Object own = running.source();

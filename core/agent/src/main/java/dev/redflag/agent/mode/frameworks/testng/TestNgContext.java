@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.frameworks.testng;
 
+import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.tests.Reflective;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -75,6 +76,45 @@ public record TestNgContext(Object xml) {
     return ids;
   }
 
+  /**
+   * Returns the tests that a result's test names in {@code dependsOnMethods} or by their groups.
+   */
+  static List<String> prerequisitesOf(Object result) {
+    Object method = Reflective.get(result, "getMethod");
+    List<String> methods = namesOf(method, "getMethodsDependedUpon");
+    List<String> groups = namesOf(method, "getGroupsDependedUpon");
+    List<String> found = new ArrayList<>();
+    try {
+      for (Object other :
+          (methods.isEmpty() && groups.isEmpty()) ? new Object[0] : allTestsOf(result)) {
+        Method declared = Objects.requireNonNull(TestNgNode.javaMethodOf(other));
+        String type = TestNgNode.classOf(other).getName();
+        boolean isNamed =
+            matchesAny(methods, type + '.' + declared.getName())
+                || (TestNgNode.classOf(other).equals(TestNgNode.classOf(method))
+                    && methods.stream().anyMatch(name -> name.endsWith('.' + declared.getName())));
+        if (!other.equals(method)
+            && (isNamed
+                || namesOf(other, "getGroups").stream()
+                    .anyMatch(group -> matchesAny(groups, group)))) {
+          found.add(type + '#' + declared.getName());
+        }
+      }
+    } catch (Throwable e) {
+      throw new LinkageError("cannot read the dependencies of a test of TestNG", e);
+    }
+    return found;
+  }
+
+  private static List<String> namesOf(Object method, String getter) {
+    return List.of((String[]) Reflective.get(method, getter));
+  }
+
+  /** TestNG takes each name for a regular expression, in which a dollar sign is literal. */
+  private static boolean matchesAny(List<String> patterns, String name) {
+    return patterns.stream().anyMatch(pattern -> name.matches(pattern.replace("$", "\\$")));
+  }
+
   /** Unlike reflection, a method handle does not resolve the types of the other methods. */
   private static Object[] allTestsOf(Object result) throws Throwable {
     return (Object[])
@@ -88,12 +128,21 @@ public record TestNgContext(Object xml) {
 
   /** Returns the names and the parameters. Each key starts with the element that has the value. */
   public Map<String, String> parameters() {
-    Map<String, String> found = new HashMap<>();
+    Map<String, String> found = new HashMap<>(BuildListeners.parameters());
     Object suite = Reflective.get(xml, "getSuite");
     found.put("suite", String.valueOf(Reflective.call(suite, "getName")));
     found.put("test", String.valueOf(Reflective.call(xml, "getName")));
     add("suite", suite, "getParameters", found);
     add("test", xml, "getAllParameters", found);
+    for (String kind : List.of("Included", "Excluded")) {
+      ((List<?>) Reflective.get(xml, "get" + kind + "Groups"))
+          .forEach(group -> found.put(kind + ' ' + group, ""));
+    }
+    ((Map<?, ?>) Reflective.get(xml, "getMetaGroups"))
+        .forEach(
+            (name, members) ->
+                ((List<?>) members)
+                    .forEach(member -> found.put("define " + name + ' ' + member, "")));
     for (Object type : classes()) {
       String name = (String) Reflective.get(type, "getName");
       add("class " + name, type, "getLocalParameters", found);

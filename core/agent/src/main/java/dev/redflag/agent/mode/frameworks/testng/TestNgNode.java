@@ -121,6 +121,11 @@ public record TestNgNode(Object source) implements TestNode {
   }
 
   @Override
+  public List<String> prerequisites() {
+    return result().map(TestNgContext::prerequisitesOf).orElse(List.of());
+  }
+
+  @Override
   public Set<String> selectedInClass() {
     return result().map(TestNgContext::selectedInClassOf).orElse(Set.of());
   }

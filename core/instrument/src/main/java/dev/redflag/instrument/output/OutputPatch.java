@@ -1,18 +1,13 @@
-package dev.redflag.deep.agent;
+package dev.redflag.instrument.output;
 
 import dev.redflag.instrument.classfile.MethodPatch;
-import java.lang.instrument.ClassFileTransformer;
-import java.lang.instrument.Instrumentation;
-import java.lang.instrument.UnmodifiableClassException;
-import java.security.ProtectionDomain;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Reports each connection, write to a socket and start of a process to {@code JvmHook}. */
+/** Reports each connection, write to a socket and start or end of a process to {@code JvmHook}. */
 final class OutputPatch extends MethodPatch {
   static final String HOOK = "java/redflag/JvmHook";
 
@@ -30,6 +25,7 @@ final class OutputPatch extends MethodPatch {
   private static final List<Place> JDK =
       List.of(
           new Place("java/lang/ProcessBuilder", "", "", List.of("start")),
+          new Place("java/lang/ProcessHandleImpl", "", "", List.of("destroyProcess")),
           new Place(
               "sun/nio/ch/NioSocketImpl", "address", INET_ADDRESS, List.of("connect", "write")),
           new Place(
@@ -63,34 +59,19 @@ final class OutputPatch extends MethodPatch {
     this.place = place;
   }
 
-  /** Patches the classes now, because the JVM shows no transformer what another one loads. */
-  static void install(Instrumentation instrumentation)
-      throws ClassNotFoundException, UnmodifiableClassException {
-    List<Class<?>> classes = new ArrayList<>();
-    for (Place place : JDK) {
-      classes.add(Class.forName(place.type.replace('/', '.'), false, null));
-    }
-    instrumentation.addTransformer(new Transformer(), true);
-    instrumentation.retransformClasses(classes.toArray(new Class<?>[0]));
+  /** Returns the classes of the JDK that get the patch. */
+  static List<String> jdkClasses() {
+    return JDK.stream().map(Place::type).toList();
   }
 
-  private static final class Transformer implements ClassFileTransformer {
-    @Override
-    public byte @Nullable [] transform(
-        @Nullable ClassLoader loader,
-        @Nullable String name,
-        @Nullable Class<?> redefined,
-        @Nullable ProtectionDomain domain,
-        byte[] bytes) {
-      for (Place place : JDK) {
-        if (place.type.equals(name)) {
-          return new OutputPatch(place).applyTo(bytes);
-        }
+  /** Returns the patched class, or null if it needs no patch. */
+  static byte @Nullable [] apply(String name, byte[] bytes) {
+    for (Place place : JDK) {
+      if (place.type.equals(name)) {
+        return new OutputPatch(place).applyTo(bytes);
       }
-      return (name != null && name.endsWith(NETTY.type))
-          ? new OutputPatch(NETTY).applyTo(bytes)
-          : null;
     }
+    return name.endsWith(NETTY.type) ? new OutputPatch(NETTY).applyTo(bytes) : null;
   }
 
   @Override
@@ -98,24 +79,34 @@ final class OutputPatch extends MethodPatch {
     if (method.instructions.size() == 0 || (method.access & Opcodes.ACC_STATIC) != 0) {
       return false;
     }
-    int address = addressParameterOf(method);
     MethodNode hook = new MethodNode();
+    boolean isDatagram = place.type.contains("Datagram") || method.name.startsWith("sendTo");
+    hook.visitLdcInsn(isDatagram ? "udp" : "tcp");
+    int address = parameterOf(method, SOCKET_ADDRESS, INET_SOCKET_ADDRESS, INET_ADDRESS);
     hook.visitVarInsn(Opcodes.ALOAD, address);
     if (address == 0 && !place.field.isEmpty()) {
       hook.visitFieldInsn(Opcodes.GETFIELD, place.type, place.field, place.descriptor);
     }
-    hook.visitMethodInsn(Opcodes.INVOKESTATIC, HOOK, "onOutput", "(Ljava/lang/Object;)V", false);
+    if (address == 0 && place.descriptor.equals(INET_ADDRESS)) {
+      hook.visitVarInsn(Opcodes.ALOAD, 0);
+      hook.visitFieldInsn(Opcodes.GETFIELD, place.type, "port", "I");
+    } else if (method.desc.contains(INET_ADDRESS + 'I')) {
+      hook.visitVarInsn(Opcodes.ILOAD, address + 1);
+    } else {
+      hook.visitInsn(Opcodes.ICONST_0);
+    }
+    hook.visitMethodInsn(
+        Opcodes.INVOKESTATIC, HOOK, "onOutput", "(Ljava/lang/String;Ljava/lang/Object;I)V", false);
     method.instructions.insert(hook.instructions);
-    method.maxStack = Math.max(1, method.maxStack);
+    method.maxStack = Math.max(3, method.maxStack);
     return true;
   }
 
-  /** Returns the local variable of the first address, or 0 if the method takes none. */
-  private static int addressParameterOf(MethodNode method) {
+  /** Returns the local variable of the first parameter of some types, or 0 if there is none. */
+  private static int parameterOf(MethodNode method, String... descriptors) {
     int local = 1;
     for (Type parameter : Type.getArgumentTypes(method.desc)) {
-      if (List.of(SOCKET_ADDRESS, INET_SOCKET_ADDRESS, INET_ADDRESS)
-          .contains(parameter.getDescriptor())) {
+      if (List.of(descriptors).contains(parameter.getDescriptor())) {
         return local;
       }
       local += parameter.getSize();

@@ -1,0 +1,58 @@
+package dev.redflag.agent.tests;
+
+import dev.redflag.runtime.thread.TestCase;
+import org.jspecify.annotations.Nullable;
+
+/** Two observers, either of which may leave a test out. */
+record TestObservers(TestObserver first, TestObserver second) implements TestObserver {
+  @Override
+  public void onClass(String name) {
+    first.onClass(name);
+    second.onClass(name);
+  }
+
+  @Override
+  public void onStart(TestCase test) {
+    first.onStart(test);
+    second.onStart(test);
+  }
+
+  @Override
+  public void onFinish(TestCase test, boolean isTest, TestExtension.@Nullable Result result) {
+    first.onFinish(test, isTest, result);
+    second.onFinish(test, isTest, result);
+  }
+
+  @Override
+  public void onFailure(String name, Throwable thrown) {
+    first.onFailure(name, thrown);
+    second.onFailure(name, thrown);
+  }
+
+  @Override
+  public boolean mayLeaveOut() {
+    return first.mayLeaveOut() || second.mayLeaveOut();
+  }
+
+  @Override
+  public boolean leavesOut(String name) {
+    return first.leavesOut(name) || second.leavesOut(name);
+  }
+
+  @Override
+  public @Nullable String whyStopped(String test) {
+    String reason = first.whyStopped(test);
+    return reason == null ? second.whyStopped(test) : reason;
+  }
+
+  @Override
+  public boolean isUnselected(String id) {
+    return first.isUnselected(id) || second.isUnselected(id);
+  }
+
+  @Override
+  public Turn turnOf(String name) {
+    Turn turn = first.turnOf(name);
+    return turn == Turn.EITHER ? second.turnOf(name) : turn;
+  }
+}
