@@ -44,6 +44,9 @@ class DeepIT {
 
   @BeforeAll
   static void compile() throws IOException {
+    // A printed command keeps the name of a script, but not the text of one.
+    Path script = Files.writeString(target.resolve("with-address"), "#!/bin/sh\n" + WITH_ADDRESS);
+    assertThat(script.toFile().setExecutable(true)).isTrue();
     compile("Shop.java", "classes");
     compile("ShopTests.java", "test-classes");
   }
@@ -56,7 +59,8 @@ class DeepIT {
 
   private Outcome redflag(String start, String... testClasses) throws IOException {
     List<String> words = new ArrayList<>(List.of(start.split(" ", -1)));
-    words.addAll(List.of("--", "sh", "-c", WITH_ADDRESS, "sh", Jdk.running().java().toString()));
+    words.addAll(
+        List.of("--", target.resolve("with-address").toString(), Jdk.running().java().toString()));
     words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath()));
     words.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute"));
     for (String name : testClasses) {
@@ -231,7 +235,8 @@ class DeepIT {
         .filteredOn("staysLocal"::equals)
         .hasSizeGreaterThan(1);
     assertThat(outcome.stderr())
-        .containsPattern("outside loopback.* Not repeated: .*#connects, .*#sendsADatagram, .*#usesAKeptConnection")
+        .containsPattern(
+            "outside loopback.* Not repeated: .*#connects, .*#sendsADatagram, .*#usesAKeptConnection")
         .contains("If its contents may change, add --allowed-hosts=192.0.2.1.");
     assertThat(report().notices().stream().map(Notice::text).collect(Collectors.joining()))
         .contains(

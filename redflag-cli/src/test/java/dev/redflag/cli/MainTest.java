@@ -2,6 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,7 +44,7 @@ class MainTest {
   void helpOfRunHasEveryOption() {
     assertThat(execute("run", "--help-all")).isZero();
     for (Option option : Option.values()) {
-      boolean shown = !option.isInternal();
+      boolean shown = option.isTakenBy(Frontend.RUN);
       assertThat(out.toString().contains("--" + option.key())).isEqualTo(shown);
     }
     assertThat(out.toString()).contains("%p stands").contains("64   usage error");

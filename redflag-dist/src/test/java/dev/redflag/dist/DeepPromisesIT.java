@@ -284,7 +284,7 @@ class DeepPromisesIT {
         """);
     project.run("check", "skip=true").passed();
     project.sample.write("calls.log", "");
-    assertThat(project.run("deep", "rows=false", "allowedPaths=calls.log").passed())
+    assertThat(project.run("deep", "rows=false").passed())
         .contains(
             "Not repeated: LogTest#deletesWhenRepeated, LogTest#usesADatabase, NotesTest#startsEmpty, SettingsTest#hasDefaults.",
             "had 5 tests, of which 2 may be repeated");

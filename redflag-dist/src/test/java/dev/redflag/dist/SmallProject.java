@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +53,10 @@ final class SmallProject {
     sample.replace("pom.xml", "5.14.4", artifact[2]);
     sample.replace("build.gradle", Framework.JUPITER.artifact, framework.artifact);
     sample.replace("build.gradle", Framework.JUPITER.gradle, framework.gradle);
+    // The guard lets every repetition write to a temporary file.
+    Path calls = Files.createTempFile("redflag-calls", ".log");
+    calls.toFile().deleteOnExit();
+    Files.createSymbolicLink(sample.file("calls.log"), calls);
     main("public class Tickets { static int last; public static int next() { return ++last; } }");
     main("public class Sums { public static int twice(int n) { return n + n; } }");
     test(

@@ -147,13 +147,12 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
   }
 
   /** Returns the deep search, and starts it on the first call. */
-  synchronized DeepBuild deepSearch(ProjectSettings first) {
+  synchronized DeepBuild deepSearch(ProjectSettings first) throws BuildException {
     DeepBuild search = deep;
     if (search == null) {
       search =
           new DeepBuild(
-              Objects.requireNonNull(first.options().deep()),
-              line -> Logging.getLogger(RunningBuild.class).lifecycle("{}", line));
+              first.options(), line -> Logging.getLogger(RunningBuild.class).lifecycle("{}", line));
       deep = search;
     }
     return search;

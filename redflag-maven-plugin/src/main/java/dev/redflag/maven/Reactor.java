@@ -115,16 +115,16 @@ final class Reactor {
   }
 
   /** Makes the build end with a report. The options of the first caller apply to the report. */
-  void reportWith(BuildOptions chosen) {
+  void reportWith(BuildOptions chosen) throws BuildException {
     synchronized (this) {
       if (options != null) {
         return;
       }
+      deep = chosen.deep() == null ? null : new DeepBuild(chosen, log::info);
       options = chosen;
-      if (chosen.deep() == null) {
+      if (deep == null) {
         return;
       }
-      deep = new DeepBuild(chosen.deep(), log::info);
       executions.addTo(deep);
     }
     interim.writeRegularly(this::finish); // Its thread asks for this object's monitor.

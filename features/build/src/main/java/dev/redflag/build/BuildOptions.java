@@ -14,6 +14,7 @@ import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.deep.DeepOptions;
 import dev.redflag.happensbefore.RuleSet;
+import dev.redflag.scan.change.Diff;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,12 +48,16 @@ public final class BuildOptions {
   private final boolean failOnCandidates;
   private final @Nullable DeepOptions deep;
 
+  /** The root project. */
+  private final Path root;
+
   private BuildOptions(
       Map<Option, String> texts,
       Path baseline,
       int stableRuns,
       boolean failOnCandidates,
-      @Nullable DeepOptions deep)
+      @Nullable DeepOptions deep,
+      Path root)
       throws OptionException, SuppressionException {
     this.texts = texts;
     this.options = Options.of(texts);
@@ -62,6 +67,7 @@ public final class BuildOptions {
     this.stableRuns = stableRuns;
     this.failOnCandidates = failOnCandidates;
     this.deep = deep;
+    this.root = root;
     if (!options.rules().isEmpty()) {
       RuleFiles.addTo(RuleSet.ofJdk(), options.rules());
     }
@@ -121,7 +127,8 @@ public final class BuildOptions {
           baseline,
           (writingBaseline && !isDeep) ? stableRuns : 0,
           failOnCandidates && !writingBaseline,
-          deep);
+          deep,
+          directories.get(directories.size() - 1));
     } catch (OptionException | SuppressionException e) {
       throw new BuildException("Redflag: " + e.getMessage() + ".");
     }
@@ -184,6 +191,16 @@ public final class BuildOptions {
   /** Returns the options of the deep search, or null if the build has none. */
   public @Nullable DeepOptions deep() {
     return deep;
+  }
+
+  /** Asks Git for the change of the option {@code since}. Returns null without that option. */
+  @Nullable Diff diff() throws BuildException {
+    String since = deep == null ? texts.get(Option.SINCE) : deep.since();
+    try {
+      return since == null ? null : Diff.since(since, root);
+    } catch (IOException e) {
+      throw new BuildException("Redflag: " + e.getMessage() + ".");
+    }
   }
 
   /** Returns true if the build is a command that repeats one entry of a deep search. */
@@ -270,7 +287,7 @@ public final class BuildOptions {
     all.putIfAbsent(Option.FOR, "3s");
     all.putIfAbsent(Option.TOTAL, "1m");
     try {
-      return new BuildOptions(all, baseline, 0, false, null);
+      return new BuildOptions(all, baseline, 0, false, null, root);
     } catch (OptionException | SuppressionException e) {
       return null;
     }

@@ -115,7 +115,9 @@ public final class BuildResult {
   public String writeAnswer(
       DeepBuild deep, String scanCommand, Path directory, List<Path> sourceRoots, Path project)
       throws BuildException {
-    Digest digest = deep.run().answer(reportedRun(), options.policy(), scanCommand);
+    Digest digest =
+        deep.run()
+            .answer(reportedRun(), options.policy(), options.suppressions()::applyTo, scanCommand);
     writeReport(directory, digest, sourceRoots, project);
     Path file =
         writeReport(directory.resolve(DeepBuild.KEPT), digest, sourceRoots, project)

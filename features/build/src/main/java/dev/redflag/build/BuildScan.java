@@ -36,7 +36,8 @@ public final class BuildScan {
             classPath,
             patterns(modules, BuildOptions::threadSafe),
             includesAll ? "" : patterns(modules, BuildOptions::includes),
-            patterns(modules, BuildOptions::excludes));
+            patterns(modules, BuildOptions::excludes),
+            modules.get(0).diff());
     try {
       Run scanned = StaticScan.run(request, modules.get(0).suppressions(), Version.text());
       for (BuildOptions module : modules) {

@@ -5,9 +5,11 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.deep.DeepOptions;
 import dev.redflag.deep.DeepRun;
 import dev.redflag.deep.TestSuite;
+import dev.redflag.scan.change.Diff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,11 @@ public final class DeepBuild {
   private volatile @Nullable BuildScan scan;
 
   /** Announces the search. Call this before the first test runs. */
-  public DeepBuild(DeepOptions options, Consumer<String> console) {
-    run = new DeepRun(options, console);
+  public DeepBuild(BuildOptions options, Consumer<String> console) throws BuildException {
+    Diff diff = options.diff();
+    run =
+        new DeepRun(
+            Objects.requireNonNull(options.deep()), diff == null ? null : diff::changeIn, console);
     console.accept(DeepOptions.INTRODUCTION);
     console.accept(DeepOptions.firstStep());
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.redflag.deep.DeepOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +48,8 @@ class BuildResultTest {
 
   @Test
   void theAnswerOfABuildThatBrokeBeforeItsTestsSaysThatNothingWasChecked() throws Exception {
-    DeepBuild deep = new DeepBuild(DeepOptions.of(Map.of()), line -> {});
+    DeepBuild deep =
+        new DeepBuild(BuildOptions.of(Map.of(), List.of(Path.of("")), false, true), line -> {});
     BuildResult result =
         BuildResult.of(List.of(new TestRun(project.resolve("run"))), options(Map.of()));
 

@@ -26,10 +26,11 @@ final class Agenda {
   /** The factor by which an estimate may be too low without taking time from a later step. */
   static final int MARGIN = 2;
 
-  private record Rated(ClassTask task, double rate) {}
+  private record Rated(ClassTask task, boolean reachesCandidate, double rate) {}
 
   private final List<ClassTask> tasks = new ArrayList<>();
   private final Map<Integer, Integer> ofCandidates = new HashMap<>();
+  private final Set<Object> urgent = new HashSet<>();
   private final Set<Integer> holderMarks = new HashSet<>();
 
   /** Adds the work of a step on a suite. */
@@ -42,10 +43,16 @@ final class Agenda {
     tasks.addAll(more);
   }
 
-  /** Prefers the tests that reach the candidates of the scan. */
-  void prefer(List<Candidate> candidates) {
+  /**
+   * Prefers the tests that reach the candidates of the scan. However slow they are, those come
+   * first that reach a likely one, or any candidate of a change.
+   */
+  void prefer(List<Candidate> candidates, boolean areOfChange) {
     for (Candidate candidate : candidates) {
       int value = candidate.isLikely() ? LIKELY_CANDIDATE : OTHER_CANDIDATE;
+      if (candidate.isLikely() || areOfChange) {
+        urgent.add(MethodMarks.of(candidate.write().method()));
+      }
       candidate
           .accesses()
           .forEach(access -> ofCandidates.merge(MethodMarks.of(access.method()), value, Math::max));
@@ -79,7 +86,8 @@ final class Agenda {
         .forEach(task -> covered.addAll(task.covers));
     PriorityQueue<Rated> queue =
         new PriorityQueue<>(
-            Comparator.comparingDouble(Rated::rate)
+            Comparator.comparing(Rated::reachesCandidate)
+                .thenComparingDouble(Rated::rate)
                 .reversed()
                 .thenComparing(rated -> rated.task.waiting.iterator().next()));
     waiting(step, scope).forEach(task -> queue.add(rate(task, covered)));
@@ -99,7 +107,10 @@ final class Agenda {
   }
 
   private Rated rate(ClassTask task, Set<Object> covered) {
-    return new Rated(task, (double) task.gain(covered, ofCandidates, holderMarks) / task.millis);
+    return new Rated(
+        task,
+        urgent.stream().anyMatch(mark -> task.covers.contains(mark) && !covered.contains(mark)),
+        (double) task.gain(covered, ofCandidates, holderMarks) / task.millis);
   }
 
   private List<ClassTask> waiting(DeepStep step, Predicate<ClassTask> scope) {

@@ -14,6 +14,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
+import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.text.Description;
 import dev.redflag.report.text.RowText;
 import dev.redflag.runtime.thread.Prefixes;
@@ -62,15 +63,16 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
   }
 
   String text(List<Gap> omissions) {
-    return digest(List.of(), omissions).text();
+    return digest(List.of(), omissions, List.of()).text();
   }
 
-  Digest digest(List<String> coverage, List<Gap> omissions) {
+  Digest digest(List<String> coverage, List<Gap> omissions, List<String> more) {
     List<Result> bugs = Entries.of(run, policy, origins);
     List<String> remarks = new ArrayList<>();
     if (bugs.size() > MAX_ENTRIES) {
       remarks.add("The report has the other results.");
     }
+    remarks.addAll(more);
     addDependencies(remarks);
     return new Digest(
         bugs.stream().limit(MAX_ENTRIES).map(this::entryOf).toList(),
@@ -102,7 +104,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
                 .map(Sharing.ProjectClass::name)
                 .filter(name -> !guessed.contains(name))
                 .toList();
-    if (!untested.isEmpty()) {
+    if (!untested.isEmpty() && !Entries.isOfChange(run)) {
       limits.add(
           new Gap(
               0,
@@ -161,15 +163,18 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 
-  private Digest.Entry entryOf(Result result) {
-    Description description = Description.of(result);
-    String subject = description.subject();
-    String sentence = description.sentence();
+  static String subjectOf(Result result) {
     if (result instanceof Finding finding) {
-      subject = RaceGroup.subject(finding);
+      return RaceGroup.subject(finding);
+    }
+    return result instanceof RowRace race ? RowText.title(race) : Description.of(result).subject();
+  }
+
+  private Digest.Entry entryOf(Result result) {
+    String sentence = Description.of(result).sentence();
+    if (result instanceof Finding finding) {
       sentence = finding.kind().title() + ": " + finding.raceClass().sentence();
     } else if (result instanceof RowRace race) {
-      subject = RowText.title(race);
       sentence = "Race on rows: " + race.pattern().sentence();
     } else if (result instanceof Failure) {
       sentence = "Under one schedule, " + sentence;
@@ -188,6 +193,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     } else if (result instanceof RowRace race && race.doubt() != null) {
       sentences.add("It is only suspected, because " + race.doubt() + ".");
     }
+    if (result instanceof Candidate candidate) {
+      sentences.add("Fix: " + candidate.fix() + ".");
+    }
     if (result.isInTestCode()) {
       sentences.add("Only a test is wrong: main code takes no part in this.");
     }
@@ -201,7 +209,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     return new Digest.Entry(
         result.id(),
         Entries.strengthOf(result).label,
-        subject,
+        subjectOf(result),
         locationOf(result),
         sentences,
         command);

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user's options, divided into those of the ordinary run and those that steer the later steps.
@@ -16,9 +17,18 @@ import java.util.Set;
  * @param totalMillis the time for everything after the ordinary run
  * @param leftOut the flags of the steps that the user has turned off
  * @param failsTests whether a race fails its test in a run without deep
+ * @param since the revision since which the change is checked, or null to check everything
+ * @param addsStarts whether each step gets one start of the application on top of the time
  */
 public record DeepOptions(
-    Map<Option, String> ordinary, long totalMillis, Set<Option> leftOut, boolean failsTests) {
+    Map<Option, String> ordinary,
+    long totalMillis,
+    Set<Option> leftOut,
+    boolean failsTests,
+    @Nullable String since,
+    boolean addsStarts) {
+  private static final String TOTAL_OF_CHANGE = "2m";
+
   /** The first line of a deep run. */
   public static final String INTRODUCTION =
       "Redflag: this run repeats the tests that pass. A repetition changes only what this build has created, or what you have named.";
@@ -45,13 +55,19 @@ public record DeepOptions(
       }
       ordinary.remove(step.option);
     }
+    String since = ordinary.remove(Option.SINCE);
+    boolean addsStarts = since != null && !ordinary.containsKey(Option.TOTAL);
+    if (addsStarts) {
+      ordinary.put(Option.TOTAL, TOTAL_OF_CHANGE);
+    }
     Option.addDefaults(Frontend.DEEP, ordinary);
     long total = Options.of(ordinary).explore().totalMillis();
     ordinary.remove(Option.TOTAL);
     // A test that races can be repeated, and only the final answer prints what was found.
     ordinary.putAll(
         Map.of(Option.FAIL_TESTS, "false", Option.QUIET, "true", Option.PROGRESS, "false"));
-    return new DeepOptions(ordinary, total, leftOut, Options.flag(Option.FAIL_TESTS, given));
+    return new DeepOptions(
+        ordinary, total, leftOut, Options.flag(Option.FAIL_TESTS, given), since, addsStarts);
   }
 
   /** Removes the options that deep ignores from a command that repeats one of its entries. */

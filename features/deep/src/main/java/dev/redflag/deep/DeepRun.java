@@ -12,6 +12,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.deep.agent.TestLog;
 import dev.redflag.report.Version;
@@ -27,10 +28,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +48,13 @@ public final class DeepRun implements AutoCloseable {
     Run scan(List<Path> mainCode) throws IOException;
   }
 
+  /** Finds the change of the option {@code since} in compiled code. */
+  public interface Changes {
+    Change in(List<Path> code) throws IOException;
+  }
+
   private final DeepOptions options;
+  private final @Nullable ChangeScope scope;
   private final Consumer<String> console;
   private final Tool tool = new Tool(Version.text(), "", "");
   private final Omissions omissions = new Omissions();
@@ -68,15 +77,26 @@ public final class DeepRun implements AutoCloseable {
 
   private volatile boolean isComplete;
 
-  /** Creates a run that prints its progress, one line at a time. */
-  public DeepRun(DeepOptions options, Consumer<String> console) {
-    this(options, console, Repetition.JVM);
+  /**
+   * Creates a run that prints its progress, one line at a time.
+   *
+   * @param changes null unless the options have a revision
+   */
+  public DeepRun(DeepOptions options, @Nullable Changes changes, Consumer<String> console) {
+    this(options, changes, console, Repetition.JVM);
   }
 
-  DeepRun(DeepOptions options, Consumer<String> console, Repetition.Starter starter) {
+  DeepRun(
+      DeepOptions options,
+      @Nullable Changes changes,
+      Consumer<String> console,
+      Repetition.Starter starter) {
+    this.scope =
+        changes == null ? null : new ChangeScope(Objects.requireNonNull(options.since()), changes);
     this.options = options;
     this.console = console;
-    this.repeater = new Repeater(options.totalMillis(), console, tool, starter);
+    this.repeater =
+        new Repeater(options.totalMillis(), options.addsStarts(), console, tool, starter);
   }
 
   /**
@@ -178,7 +198,7 @@ public final class DeepRun implements AutoCloseable {
     if (logs == null) {
       return null;
     }
-    OrdinaryRun run = new OrdinaryRun(suite, logs, omissions);
+    OrdinaryRun run = new OrdinaryRun(suite, logs, omissions, scope);
     suites.add(run);
     for (DeepStep step : DeepStep.values()) {
       if (obstacleTo(step, run) == null && !repeater.isStopped()) {
@@ -209,8 +229,10 @@ public final class DeepRun implements AutoCloseable {
             suites.stream()
                 .flatMap(suite -> Stream.ofNullable(obstacleTo(step, suite)))
                 .findFirst()
-                .orElse(step.whyIdle);
-        omissions.add(new Gap(0, "no " + step.noun + ", because " + reason + "."));
+                .orElse(scope == null ? step.whyIdle : "");
+        if (!reason.isEmpty()) {
+          omissions.add(new Gap(0, "no " + step.noun + ", because " + reason + "."));
+        }
       }
     }
   }
@@ -224,11 +246,21 @@ public final class DeepRun implements AutoCloseable {
             + " left.");
     long start = System.currentTimeMillis();
     try {
-      repeater.addScan(
+      Run scanned =
           scanner.scan(
-              suites.stream().flatMap(suite -> suite.mainCode.stream()).distinct().toList()));
+              suites.stream().flatMap(suite -> suite.mainCode.stream()).distinct().toList());
+      repeater.addScan(scanned);
+      Scan.Since since = scanned.scan() == null ? null : scanned.scan().since();
+      if (scope != null && since != null) {
+        scope.addScan(since);
+      }
     } catch (IOException e) {
-      omissions.add(new Gap(0, "the scan was left out: " + e.getMessage() + "."));
+      String sentence = "the scan was left out: " + e.getMessage() + ".";
+      if (scope == null) {
+        omissions.add(new Gap(0, sentence));
+      } else {
+        addFault(sentence); // Only the scan sees the changed code that no test has loaded.
+      }
     }
     repeater.charge(System.currentTimeMillis() - start);
   }
@@ -249,7 +281,11 @@ public final class DeepRun implements AutoCloseable {
 
   /** Returns the ordinary run together with what the steps have found so far. */
   public Run addTo(Run ordinary) {
-    Run all = Suspicions.applyTo(Run.merge(repeater.resultsAfter(ordinary), tool));
+    List<Run> runs = new ArrayList<>(repeater.resultsAfter(ordinary));
+    if (scope != null) {
+      runs.subList(1, runs.size()).replaceAll(scope::narrow); // The ordinary run keeps its verdict.
+    }
+    Run all = Suspicions.applyTo(Run.merge(runs, tool));
     // Merging drops a notice that some runs lack, but only the ordinary run judges the options.
     Set<Notice> notices = new LinkedHashSet<>(faults);
     notices.addAll(repeater.faults());
@@ -266,12 +302,39 @@ public final class DeepRun implements AutoCloseable {
   }
 
   private List<Gap> omissions(Function<Set<String>, String> names) {
-    return Stream.concat(omissions.gaps(names).stream(), repeater.omissions(names).stream())
-        .toList();
+    List<Gap> gaps = new ArrayList<>(omissions.gaps(names));
+    gaps.addAll(repeater.omissions(names));
+    if (scope != null) {
+      Set<String> covered = repeater.overlappedTests();
+      gaps.addAll(
+          scope.gaps(
+              test -> suites.stream().noneMatch(suite -> suite.leftOut.containsKey(test)),
+              covered::contains,
+              names));
+    }
+    return gaps;
   }
 
-  /** Returns the answer for the console and the report, given the results of {@link #addTo}. */
-  public Digest answer(Run all, FailurePolicy policy, String scanCommand) {
+  /** Returns the line about the results of the steps that a run of a change does not list. */
+  private List<String> remarksOnOlder(
+      Run listed, FailurePolicy policy, UnaryOperator<Run> suppress) {
+    if (scope == null) {
+      return List.of();
+    }
+    Run found = suppress.apply(Run.merge(repeater.resultsAfter(listed), tool));
+    Set<String> older = new HashSet<>();
+    Entries.of(found, policy).forEach(result -> older.add(Answer.subjectOf(result)));
+    listed.results().forEach(result -> older.remove(Answer.subjectOf(result)));
+    return scope.remarksOn(older);
+  }
+
+  /**
+   * Returns the answer for the console and the report, given the results of {@link #addTo}.
+   *
+   * @param suppress applies the suppressions and the baseline
+   */
+  public Digest answer(
+      Run all, FailurePolicy policy, UnaryOperator<Run> suppress, String scanCommand) {
     List<String> coverage = new ArrayList<>();
     // Two executions of a build may run the same test.
     long tests = suites.stream().flatMap(suite -> suite.tests().stream()).distinct().count();
@@ -282,9 +345,16 @@ public final class DeepRun implements AutoCloseable {
                   suite -> suite.tests().stream().filter(test -> !suite.leftOut.containsKey(test)))
               .distinct()
               .count();
+      long passes = suites.stream().mapToLong(suite -> suite.passes).sum();
       coverage.add(
           "the ordinary run had %s, of which %d may be repeated."
-              .formatted(Plural.of(tests, "test"), repeatable));
+                  .formatted(Plural.of(tests, "test"), repeatable)
+              + (passes > tests
+                  ? " Each is a method; the build counts their " + passes + " runs."
+                  : ""));
+    }
+    if (scope != null) {
+      coverage.add(scope.summary());
     }
     Scan scan = all.scan();
     if (scan != null) {
@@ -304,10 +374,11 @@ public final class DeepRun implements AutoCloseable {
               listed.put(Omissions.first(names), List.copyOf(names));
               return Omissions.first(names);
             });
+    List<String> remarks = remarksOnOlder(all, policy, suppress);
     return repeater.withDiscoveries(
         found ->
             new Answer(all, policy, found.originsIn(all, suites, scanCommand))
-                .digest(coverage, gaps)
+                .digest(coverage, gaps, remarks)
                 .withTests(listed));
   }
 

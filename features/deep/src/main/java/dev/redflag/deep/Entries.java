@@ -27,7 +27,8 @@ final class Entries {
     HARM("Harm shown"),
     PROVED("Proved race"),
     SUSPECTED("Suspected"),
-    CANDIDATE("Likely candidate");
+    CANDIDATE("Likely candidate"),
+    WEAK_CANDIDATE("Less likely candidate");
 
     final String label;
 
@@ -53,7 +54,7 @@ final class Entries {
     results.addAll(run.rowRaces());
     RaceGroup.of(run.findings()).forEach(group -> results.add(leadOf(group)));
     run.candidates().stream()
-        .filter(c -> c.isLikely() && c.provedBy() == null)
+        .filter(c -> (c.isLikely() || isOfChange(run)) && c.provedBy() == null)
         .forEach(results::add);
     results.removeIf(result -> !policy.shows(result));
     results.sort(
@@ -76,13 +77,18 @@ final class Entries {
     return entries;
   }
 
+  /** Returns true if a run is limited to a change, in which weaker evidence is worth reading. */
+  static boolean isOfChange(Run run) {
+    return run.scan() != null && run.scan().since() != null;
+  }
+
   private static Finding leadOf(RaceGroup group) {
     return group.findings().stream().min(Comparator.comparing(Entries::strengthOf)).orElseThrow();
   }
 
   static Strength strengthOf(Result result) {
-    if (result.family() == Result.Family.CANDIDATE) {
-      return Strength.CANDIDATE;
+    if (result instanceof Candidate candidate) {
+      return candidate.isLikely() ? Strength.CANDIDATE : Strength.WEAK_CANDIDATE;
     } else if (result.weight() != Result.Weight.FAILS) {
       return Strength.SUSPECTED;
     } else if (result instanceof Finding finding) {

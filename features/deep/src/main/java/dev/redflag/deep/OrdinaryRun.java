@@ -65,6 +65,10 @@ final class OrdinaryRun {
 
   private final Set<TestLog.Kind> kinds;
   private final Path logs;
+
+  /** How many tests have passed, with each invocation of a method. */
+  final long passes;
+
   private final Omissions omissions;
 
   /** By test, those on which it depends directly. */
@@ -79,16 +83,22 @@ final class OrdinaryRun {
 
   final Selections selections;
 
+  /** The only tests that matter, if the run is limited to a change. */
+  private final @Nullable Set<String> ofChange;
+
   /**
    * Reads the logs in a directory, and adds the tests that must not be repeated to the omissions.
    */
-  OrdinaryRun(TestSuite suite, Path logs, Omissions omissions) throws IOException, OptionException {
+  OrdinaryRun(TestSuite suite, Path logs, Omissions omissions, @Nullable ChangeScope scope)
+      throws IOException, OptionException {
     this.suite = suite;
     this.logs = logs;
     this.options = OptionReader.readSession(suite.directory());
     List<TestLog.Line> lines = TestLog.readAll(logs);
     this.kinds = lines.stream().map(TestLog.Line::kind).collect(Collectors.toSet());
     this.omissions = omissions;
+    this.passes = lines.stream().filter(line -> line.kind() == TestLog.Kind.PASSED).count();
+    this.ofChange = scope == null ? null : scope.addTests(lines);
     addClasses(lines);
     for (RecordedJvm jvm : jvms.values()) {
       omissions.consent.follow(
@@ -101,12 +111,16 @@ final class OrdinaryRun {
     leaveOutDependents(lines);
     leftOut.forEach(
         (test, reason) -> {
-          if (!reason.equals(HAS_EFFECT)) {
+          if (!reason.equals(HAS_EFFECT) && matters(test)) {
             omissions.addNotRepeated(test, reason);
           }
         });
     lines.forEach(this::describe);
     measureStarts(lines);
+  }
+
+  private boolean matters(String test) {
+    return ofChange == null || ofChange.contains(test);
   }
 
   private void addClasses(List<TestLog.Line> lines) throws IOException {
@@ -175,7 +189,7 @@ final class OrdinaryRun {
     Effect effect = line.effect();
     if (effect != null) {
       withEffects.addAll(concerned);
-      concerned.forEach(test -> omissions.consent.add(test, effect));
+      concerned.stream().filter(this::matters).forEach(test -> omissions.consent.add(test, effect));
     }
     if (concerned.isEmpty()
         && !line.subject().isEmpty()) { // A class has ended before its first test.
@@ -243,6 +257,11 @@ final class OrdinaryRun {
   private void leaveOutUnproven(List<TestLog.Line> lines) {
     Set<String> passed = subjectsOf(lines, TestLog.Kind.PASSED);
     Set<String> unskippable = subjectsOf(lines, TestLog.Kind.UNSKIPPABLE);
+    Set<String> aborted = subjectsOf(lines, TestLog.Kind.ABORTED);
+    Map<String, String> lastByJvm = new HashMap<>();
+    lines.stream()
+        .filter(line -> line.kind() == TestLog.Kind.ORIGIN)
+        .forEach(line -> lastByJvm.put(line.jvm(), line.subject()));
     Set<TestClass> indivisible = new HashSet<>();
     classOf.forEach(
         (test, type) -> {
@@ -250,7 +269,11 @@ final class OrdinaryRun {
           if (leftOut.containsKey(test) && unskippable.contains(test)) {
             indivisible.add(type);
           } else if (!passed.contains(test)) {
-            leftOut.putIfAbsent(test, new Reason("they skip themselves", PROVIDE));
+            leftOut.putIfAbsent(
+                test,
+                (lastByJvm.containsValue(test) && !aborted.contains(test))
+                    ? new Reason("they were running when their JVM ended", FIX)
+                    : new Reason("they skip themselves", PROVIDE));
           }
         });
     classOf.forEach(
@@ -298,6 +321,11 @@ final class OrdinaryRun {
       mainCode.add(Path.of(line.value()));
     } else if (line.kind() == TestLog.Kind.HOLDER) {
       holders.put(line.subject(), line.numbers());
+    } else if (type != null && !matters(test)) {
+      if (line.kind()
+          == TestLog.Kind.PASSED) { // The set-up of a class is charged to its first test.
+        type.longestSetUp = Math.max(type.longestSetUp, line.numbers().get(1));
+      }
     } else if (type != null) {
       switch (line.kind()) {
         case PASSED -> {

@@ -37,6 +37,7 @@ final class Repeater {
   }
 
   private final long totalMillis;
+  private final boolean addsStarts;
   private final Consumer<String> console;
   private final Tool tool;
   private final Repetition.Starter starter;
@@ -47,6 +48,10 @@ final class Repeater {
   private final Discoveries discoveries = new Discoveries();
   private final Map<DeepStep, StepLedger> ledgers = new EnumMap<>(DeepStep.class);
   private final List<Notice> faults = new ArrayList<>();
+
+  /** By step, the time for a start of the application that it has got on top of the total. */
+  private final Map<DeepStep, Long> starts = new EnumMap<>(DeepStep.class);
+
   private @Nullable Repetition current;
   private boolean isStopped;
 
@@ -62,8 +67,14 @@ final class Repeater {
   /** When that time ends, while tests are repeated. */
   private long deadline;
 
-  Repeater(long totalMillis, Consumer<String> console, Tool tool, Repetition.Starter starter) {
+  Repeater(
+      long totalMillis,
+      boolean addsStarts,
+      Consumer<String> console,
+      Tool tool,
+      Repetition.Starter starter) {
     this.totalMillis = totalMillis;
+    this.addsStarts = addsStarts;
     this.millisLeft = totalMillis;
     this.console = console;
     this.tool = tool;
@@ -81,11 +92,17 @@ final class Repeater {
   synchronized void add(DeepStep step, OrdinaryRun suite) {
     agenda.add(step, suite);
     ledgerOf(step).plan(agenda.tasksOf(step));
+    if (addsStarts && step != DeepStep.SHARING) {
+      long start =
+          agenda.tasksOf(step).stream().mapToLong(task -> task.type.startMillis()).max().orElse(0);
+      millisLeft += start - starts.getOrDefault(step, 0L);
+      starts.put(step, start);
+    }
   }
 
   synchronized void addScan(Run scan) {
     discoveries.addScan(scan);
-    agenda.prefer(scan.openCandidates());
+    agenda.prefer(scan.openCandidates(), Entries.isOfChange(scan));
   }
 
   synchronized boolean hasTests(DeepStep step) {
@@ -308,6 +325,17 @@ final class Repeater {
     DeepStep step = running.stepOf(logged);
     StepLedger ledger = ledgerOf(step);
     logged.retainAll(running.testsOf(step).keySet());
+    for (DeepStep idle : DeepStep.values()) {
+      if (idle.whyIdle != null && latestStep < idle.number && idle.number < step.number) {
+        console.accept(
+            "Redflag: step %d of %d, %s: %s."
+                .formatted(
+                    idle.number,
+                    DeepStep.COUNT,
+                    idle.noun,
+                    hasTests(idle) ? "no time now" : "no tests"));
+      }
+    }
     latestStep = Math.max(latestStep, step.number);
     console.accept(
         "Redflag: %s %s: %d of %s; %s left."
@@ -343,6 +371,15 @@ final class Repeater {
 
   synchronized <T> T withDiscoveries(Function<Discoveries, T> reader) {
     return reader.apply(discoveries);
+  }
+
+  /** Returns the tests that twins or rehearsals have finished. */
+  synchronized Set<String> overlappedTests() {
+    Set<String> tests = new HashSet<>();
+    ledgers.forEach(
+        (step, ledger) ->
+            tests.addAll(step == DeepStep.EXPLORATION ? Set.of() : ledger.finished()));
+    return tests;
   }
 
   synchronized List<Notice> faults() {

@@ -111,6 +111,10 @@ final class StepLedger {
     }
   }
 
+  Set<String> finished() {
+    return Set.copyOf(finished);
+  }
+
   boolean hasLeftOut(String test) {
     return missed.containsKey(test);
   }
@@ -150,7 +154,7 @@ final class StepLedger {
       return null;
     } else if (finished.isEmpty() && !firstFault.isEmpty()) {
       return broken(step, "no test finished. " + firstFault);
-    } else if (hasChecked || suite == null) {
+    } else if (hasChecked || suite == null || countDone() < planned.size()) {
       return null;
     }
     String advice =

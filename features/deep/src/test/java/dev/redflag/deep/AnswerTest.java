@@ -270,7 +270,8 @@ class AnswerTest {
   private static String lastLinesOf(Run run) {
     return new RunText(run, FailurePolicy.ALL)
         .summaryAfter(
-            new Answer(run, FailurePolicy.ALL, GUESS).digest(List.of(), List.of()), "1 JVM");
+            new Answer(run, FailurePolicy.ALL, GUESS).digest(List.of(), List.of(), List.of()),
+            "1 JVM");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.run.Coverage;
@@ -19,6 +20,10 @@ import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Twinning;
 import dev.redflag.analysis.run.Verdict;
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Change;
+import dev.redflag.analysis.scan.Scan;
+import dev.redflag.deep.agent.MethodMarks;
 import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.instrument.Selection;
@@ -32,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -65,6 +71,12 @@ class DeepRunTest {
 
   private final List<String> console = new ArrayList<>();
   private String answer = "";
+
+  private DeepRun.Changes changes;
+  private DeepRun.Scanner scanner =
+      code -> {
+        throw new IOException("no classes");
+      };
 
   private static final class Ended extends Process {
     @Override
@@ -139,7 +151,7 @@ class DeepRunTest {
   private Run execute(Map<Option, String> given) throws Exception {
     DeepOptions options = DeepOptions.of(given);
     OptionReader.writeSession(options.ordinary(), directory);
-    try (DeepRun deep = new DeepRun(options, console::add, this::repeat)) {
+    try (DeepRun deep = new DeepRun(options, changes, console::add, this::repeat)) {
       deep.watch(
           new TestSuite() {
             @Override
@@ -156,14 +168,87 @@ class DeepRunTest {
       Files.write(logs.resolve("deep-1.txt"), log);
       Files.writeString(
           logs.resolve("record-1.json"), "{'properties': {}, 'directory': '/project'}");
-      deep.execute(
-          code -> {
-            throw new IOException("no classes");
-          });
+      deep.execute(scanner);
       Run all = deep.addTo(NOTHING);
-      answer = deep.answer(all, FailurePolicy.ALL, "").text();
+      answer = deep.answer(all, FailurePolicy.ALL, run -> run, "").text();
       return all;
     }
+  }
+
+  private static String entering(String method) {
+    return "ENTERED " + MethodMarks.of(method);
+  }
+
+  @Test
+  void twinsBeginWithATestThatReachesALikelyCandidateHoweverSlowItIs() throws Exception {
+    passed("Fast#a", 0, "ENTERED 1 2 3 4 5 6 7 8 9");
+    passed("Slow#a", 60, entering("Cart.add"));
+    Candidate.Use use =
+        new Candidate.Use(
+            true, List.of(), List.of("Cart.add(Cart.java:1)"), false, null, null, null);
+    Candidate candidate =
+        new Candidate(
+            "Cart.total",
+            null,
+            List.of(),
+            null,
+            RaceClass.LOST_UPDATE,
+            80,
+            "why",
+            "lock it",
+            use,
+            use,
+            null,
+            null,
+            Set.of(Candidate.Trait.LIKELY));
+    scanner = code -> NOTHING.withScan(new Scan(1, List.of(candidate), List.of(), List.of()));
+
+    execute(Map.of());
+
+    assertThat(repetitions).containsExactly("twins Slow Fast");
+    assertThat(answer).contains("Fix: lock it.");
+    assertThat(console).anyMatch(line -> line.endsWith("step 3 of 5, rehearsals: no tests."));
+  }
+
+  @Test
+  void aChangeRepeatsOnlyItsTestsAndNamesTheWritersThatWereNotChecked() throws Exception {
+    List<String> writers = List.of("Cart.add", "Cart.clear", "Cart.mail", "Cart.pay");
+    Change change = new Change(Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Set.of());
+    changes = code -> change;
+    scanner =
+        code ->
+            NOTHING.withScan(
+                new Scan(
+                    1,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    new Scan.Since("main", change, writers, List.of())));
+    passed("A#adds", 0, entering("Cart.add"));
+    passed("A#pays", 0, entering("Cart.pay"));
+    passed("A#other", 0, "ENTERED 1");
+    passed("B#mails", 0, entering("Cart.mail"), "HOST mail.example");
+    passed("C#other", 0, "PROCESS sh");
+    outcome = test -> (test.equals("A#pays") ? "FAILED\t" : "PASSED\t") + test + "\t1 0";
+
+    Run run = execute(Map.of(Option.SINCE, "main"));
+
+    assertThat(plans.get("twins").lastStarts()).containsOnlyKeys("A#adds", "A#pays");
+    assertThat(console).anyMatch(line -> line.endsWith("the scan; 2:02 left."));
+    assertThat(answer)
+        .contains(
+            "no test reaches it: Cart.clear.",
+            "may be repeated: Cart.mail.",
+            "finished a test that reaches it: Cart.pay.");
+    assertThat(run.notices()).noneMatch(notice -> notice.text().matches(".*(C#other|Cart.add).*"));
+  }
+
+  @Test
+  void aTestThatWasRunningWhenItsJvmEndedHasNotSkippedItself() throws Exception {
+    passed("A#a", 0);
+    log.add("ORIGIN\tA#b\tJUPITER junit-jupiter A");
+    execute(Map.of());
+    assertThat(answer).contains("they were running when their JVM ended: A#b.");
   }
 
   @Test

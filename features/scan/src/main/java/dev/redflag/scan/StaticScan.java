@@ -5,6 +5,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
@@ -12,6 +13,7 @@ import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.Sources;
+import dev.redflag.scan.change.Diff;
 import dev.redflag.scan.code.CheckedNames;
 import dev.redflag.scan.code.ClassInputs;
 import dev.redflag.scan.code.ScannedClass;
@@ -60,7 +62,9 @@ public final class StaticScan {
               request.paths(),
               new CheckedNames(request.includes(), request.excludes()),
               request.classPath().isEmpty() ? path -> null : new ClassFiles.OfLoader(libraries));
-      run = new Run(tool, List.of(), Coverage.NONE).withScan(scan(code, declared, suppressions));
+      run =
+          new Run(tool, List.of(), Coverage.NONE)
+              .withScan(scan(code, request, declared, suppressions));
     } catch (OutOfMemoryError e) {
       throw new IOException(
           "the scan ran out of memory; raise the JVM's -Xmx, or scan fewer classes at once", e);
@@ -83,7 +87,8 @@ public final class StaticScan {
     return new URLClassLoader(urls, null);
   }
 
-  private static Scan scan(ScannedCode code, NamePattern declared, Suppressions suppressions)
+  private static Scan scan(
+      ScannedCode code, ScanRequest request, NamePattern declared, Suppressions suppressions)
       throws IOException {
     if (code.classes().isEmpty()) {
       throw new IOException(
@@ -99,8 +104,36 @@ public final class StaticScan {
     CodeWalk walk = new CodeWalk(code, declared);
     List<String> limited = walk.run();
     Suppressions known = suppressions.knowing(code::annotationsOf);
-    return new Scan(checked, candidates(walk), code.skipped(), limited)
-        .map(candidate -> candidate.withSuppression(known.coveringId(candidate)));
+    Diff diff = request.diff();
+    Change change = diff == null ? Change.NONE : diff.changeIn(request.paths());
+    Map<String, Candidate> byVariable = new LinkedHashMap<>();
+    for (Candidate candidate : candidates(walk)) {
+      byVariable.put(candidate.variable(), candidate);
+    }
+    HiddenCaches.in(walk, change)
+        .forEach(
+            cache ->
+                byVariable.merge(
+                    cache.variable(),
+                    cache,
+                    (other, hidden) -> (hidden.isLikely() && !other.isLikely()) ? hidden : other));
+    Scan all =
+        new Scan(checked, List.copyOf(byVariable.values()), code.skipped(), limited)
+            .map(candidate -> candidate.withSuppression(known.coveringId(candidate)));
+    if (diff == null) {
+      return all;
+    }
+    List<String> older =
+        all.likely().stream()
+            .filter(candidate -> !change.covers(candidate))
+            .map(Candidate::variable)
+            .toList();
+    return new Scan(
+        checked,
+        all.candidates().stream().filter(change::covers).toList(),
+        code.skipped(),
+        limited,
+        new Scan.Since(diff.revision(), change, ChangedWriters.in(walk, change), older));
   }
 
   /** Keeps the worst conflict of each field, and of all that lies behind the same two fields. */

@@ -12,6 +12,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.SuppressionUse;
 import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.cli.launch.DeepLaunch;
 import dev.redflag.cli.launch.OutputFiles;
 import dev.redflag.cli.launch.RecentReports;
 import dev.redflag.cli.status.CommandException;
@@ -93,6 +94,13 @@ final class ScanCommand extends Subcommand {
       description = "Dependencies, of which only annotations and supertypes are read.")
   private String classPath = "";
 
+  @Option(
+      names = "--since",
+      paramLabel = "REV",
+      description =
+          "List only the candidates in what has changed since the merge base with this Git revision.")
+  private @Nullable String since;
+
   @Mixin private SuppressionOptions suppressions;
 
   @Option(
@@ -158,7 +166,12 @@ final class ScanCommand extends Subcommand {
       }
     }
     return new ScanRequest(
-        paths, libraries, options.twins().threadSafe(), options.includes(), options.excludes());
+        paths,
+        libraries,
+        options.twins().threadSafe(),
+        options.includes(),
+        options.excludes(),
+        DeepLaunch.diffSince(since));
   }
 
   private Run scanAndPrint(PrintWriter out)

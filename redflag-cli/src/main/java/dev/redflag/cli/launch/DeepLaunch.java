@@ -21,6 +21,7 @@ import dev.redflag.report.session.SessionFolder;
 import dev.redflag.report.text.RunText;
 import dev.redflag.scan.ScanRequest;
 import dev.redflag.scan.StaticScan;
+import dev.redflag.scan.change.Diff;
 import dev.redflag.text.Plural;
 import dev.redflag.text.ShellWords;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A deep search with a command that runs tests, from its options to its exit status. */
 @NullMarked
@@ -44,6 +46,7 @@ public final class DeepLaunch {
   private final LaunchOptions launch;
   private final DeepOptions options;
   private final DeepRun deep;
+  private final @Nullable Diff diff;
   private final Tool tool;
   private List<Path> scanned = List.of();
 
@@ -57,10 +60,21 @@ public final class DeepLaunch {
     all.putIfAbsent(Option.REPORT, DEFAULT_REPORT);
     this.options = DeepOptions.of(all);
     this.launch = LaunchOptions.exactly(options.ordinary());
-    this.deep = new DeepRun(options, System.err::println);
+    Diff change = diffSince(options.since());
+    this.diff = change;
+    this.deep = new DeepRun(options, change == null ? null : change::changeIn, System.err::println);
     this.tool =
         new Tool(
             Version.text(), launch.options().detector(), System.getProperty("java.vm.version"));
+  }
+
+  /** Returns the change in the current directory's repository, or null without a revision. */
+  public static @Nullable Diff diffSince(@Nullable String revision) throws CommandException {
+    try {
+      return revision == null ? null : Diff.since(revision, Path.of(""));
+    } catch (IOException e) {
+      throw CommandException.usage(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Runs all steps, and returns the exit status of the launcher. */
@@ -114,7 +128,12 @@ public final class DeepLaunch {
     Options chosen = launch.options();
     return StaticScan.run(
         new ScanRequest(
-            mainCode, List.of(), chosen.twins().threadSafe(), chosen.includes(), chosen.excludes()),
+            mainCode,
+            List.of(),
+            chosen.twins().threadSafe(),
+            chosen.includes(),
+            chosen.excludes(),
+            diff),
         launch.suppressions(),
         Version.text());
   }
@@ -142,8 +161,11 @@ public final class DeepLaunch {
     SessionFolder.Outcome ordinary = session.outcome();
     Run run = resultsOf(ordinary);
     List<String> scan = new ArrayList<>(List.of("redflag", "scan"));
+    if (diff != null) {
+      scan.add("--since=" + diff.revision());
+    }
     scanned.forEach(path -> scan.add(path.toString()));
-    Digest answer = deep.answer(run, policy, ShellWords.join(scan));
+    Digest answer = deep.answer(run, policy, launch.suppressions()::applyTo, ShellWords.join(scan));
     boolean isWritten = ReportFiles.write(run, answer, chosen, ProcessHandle.current().pid());
     RecentReports.ofUser().save(run);
     Verdict verdict = ordinary.attached() == 0 ? Verdict.NOTHING_CHECKED : Verdict.of(run, policy);

@@ -57,6 +57,13 @@ public enum Option {
               ValueType.FLAG,
               "Also report check-then-act on thread-safe containers and atomic variables.")
           .requires(Mode.DEFAULT_DETECTOR)),
+  SINCE(
+      OptionRow.of(
+              Group.CHECKS,
+              ValueType.REVISION,
+              "Limit deep and the scan to what has changed since the merge base with this Git revision, including uncommitted and new files.")
+          .notIn(Frontend.RUN)
+          .everydayIn(Frontend.DEEP)),
   NOT_REPEATED(
       OptionRow.of(
               Group.REPETITION,
@@ -156,7 +163,8 @@ public enum Option {
               ValueType.duration(1),
               "The time for everything that deep does after the ordinary run, or for all exploration of a run or build, over all its JVMs and modules.")
           .byDefault(Frontend.DEEP, "20m")
-          .defaultText("20m for deep, otherwise no limit")
+          .defaultText(
+              "20m for deep, or with since 2m plus the application's starts; otherwise no limit")
           .alsoIn(Frontend.EXPLORE)
           .everydayIn(Frontend.DEEP)
           .idleIn(Mode.REPLAY, Mode.NOTHING_EXPLORED)),
@@ -651,7 +659,7 @@ public enum Option {
 
   /** Returns true if the option is not documented, because Redflag passes it to its own JVMs. */
   public boolean isInternal() {
-    return !isTakenBy(Frontend.RUN);
+    return !isTakenBy(Frontend.RUN) && !isTakenBy(Frontend.DEEP);
   }
 
   /** Returns true if the short help of a command shows the option. */

@@ -36,6 +36,7 @@ public record ValueType(Kind kind, String placeholder, String noun, long min, lo
   static final ValueType DETECTOR = of(Kind.DETECTOR, "NAME", "");
   static final ValueType PRUNING = of(Kind.PRUNING, "NAME", "");
   static final ValueType NAME = of(Kind.NAME, "NAME", "");
+  static final ValueType REVISION = of(Kind.NAME, "REV", "");
   static final ValueType PAIRS = of(Kind.PAIRS, "S1,S2", "");
   static final ValueType SITES = of(Kind.SITES, "S,S", "");
   static final ValueType CLASSES = of(Kind.CLASSES, "P:P", "");

@@ -19,7 +19,8 @@ class ServersTest {
   }
 
   private static InetSocketAddress other(int port) throws IOException {
-    return new InetSocketAddress(InetAddress.getByAddress("db.test", new byte[] {(byte) 192, 0, 2, 1}), port);
+    return new InetSocketAddress(
+        InetAddress.getByAddress("db.test", new byte[] {(byte) 192, 0, 2, 1}), port);
   }
 
   @Test
@@ -27,8 +28,10 @@ class ServersTest {
     Servers servers = new Servers(BEFORE, List.of());
     assertThat(servers.effectOf("tcp", loopback(8080))).isNull();
     assertThat(servers.effectOf("udp", loopback(5432))).isNull();
-    assertThat(servers.effectOf("tcp", loopback(5432))).isEqualTo(new Effect(Effect.Kind.SERVER, "localhost:5432"));
-    assertThat(servers.effectOf("tcp", other(80))).isEqualTo(new Effect(Effect.Kind.HOST, "db.test"));
+    assertThat(servers.effectOf("tcp", loopback(5432)))
+        .isEqualTo(new Effect(Effect.Kind.SERVER, "localhost:5432"));
+    assertThat(servers.effectOf("tcp", other(80)))
+        .isEqualTo(new Effect(Effect.Kind.HOST, "db.test"));
   }
 
   @Test

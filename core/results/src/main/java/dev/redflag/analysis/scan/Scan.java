@@ -17,9 +17,27 @@ import org.jspecify.annotations.Nullable;
  * @param candidates in the order of their rank
  * @param skipped the files and methods that were left out, each with the reason
  * @param limited the methods for which not all calls were followed
+ * @param since null unless the candidates are only those of a change
  */
 public record Scan(
-    int classes, List<Candidate> candidates, List<String> skipped, List<String> limited) {
+    int classes,
+    List<Candidate> candidates,
+    List<String> skipped,
+    List<String> limited,
+    @Nullable Since since) {
+  /**
+   * What a scan knows about the change since a revision.
+   *
+   * @param writers the methods of the change that write shared state or rows
+   * @param older the variables of the likely candidates outside the change
+   */
+  public record Since(String revision, Change change, List<String> writers, List<String> older) {}
+
+  /** Creates the result of a scan of all code. */
+  public Scan(int classes, List<Candidate> candidates, List<String> skipped, List<String> limited) {
+    this(classes, candidates, skipped, limited, null);
+  }
+
   public Scan {
     candidates =
         candidates.stream()
@@ -44,7 +62,7 @@ public record Scan(
 
   /** Returns this scan with each candidate replaced. */
   public Scan map(UnaryOperator<Candidate> change) {
-    return new Scan(classes, candidates.stream().map(change).toList(), skipped, limited);
+    return new Scan(classes, candidates.stream().map(change).toList(), skipped, limited, since);
   }
 
   /** Marks the candidates that these findings and races on rows prove. */
@@ -75,7 +93,8 @@ public record Scan(
         one.classes + other.classes,
         List.copyOf(byVariable.values()),
         union(one.skipped, other.skipped),
-        union(one.limited, other.limited));
+        union(one.limited, other.limited),
+        one.since == null ? other.since : one.since);
   }
 
   private static <T> List<T> union(List<T> one, List<T> other) {

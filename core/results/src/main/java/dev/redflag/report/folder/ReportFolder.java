@@ -8,6 +8,7 @@ import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.junit.JunitReport;
 import dev.redflag.report.sarif.SarifReport;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.report.text.DigestMarkdown;
 import dev.redflag.report.text.WellFormedWriter;
 import java.io.IOException;
 import java.io.Writer;
@@ -23,6 +24,9 @@ public final class ReportFolder {
   public static final String SARIF = "redflag.sarif";
   public static final String JSON = "redflag.json";
   public static final String JUNIT = "redflag-junit.xml";
+
+  /** The answer of a search, for the summary of a CI job. */
+  public static final String ANSWER = "answer.md";
 
   private ReportFolder() {}
 
@@ -48,12 +52,19 @@ public final class ReportFolder {
     try (Writer out = WellFormedWriter.open(folder.resolve(JUNIT))) {
       JunitReport.write(run, policy, out);
     }
+    if (digest != null) {
+      try (Writer out = WellFormedWriter.open(folder.resolve(ANSWER))) {
+        out.write(DigestMarkdown.of(digest));
+      }
+    } else {
+      Files.deleteIfExists(folder.resolve(ANSWER));
+    }
     HtmlReport.write(run, digest, policy, sources, folder);
   }
 
   /** Deletes the files that state a run's result, so that they cannot pass for a later run's. */
   public static void delete(Path folder) throws IOException {
-    for (String name : List.of(JSON, SARIF, JUNIT, "index.html")) {
+    for (String name : List.of(JSON, SARIF, JUNIT, ANSWER, "index.html")) {
       Files.deleteIfExists(folder.resolve(name));
     }
   }

@@ -12,6 +12,7 @@ import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Candidate.Trait;
+import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.text.ScanText;
 import java.io.IOException;
@@ -33,6 +34,11 @@ public final class ScanJson {
     out.name("scan").beginObject().name("classes").value(scan.classes());
     writeAll(out, "skipped", scan.skipped());
     writeAll(out, "limited", scan.limited());
+    Scan.Since since = scan.since();
+    if (since != null) {
+      out.name("since").value(since.revision());
+      writeAll(out, "older", since.older());
+    }
     out.endObject().name("candidates").beginArray();
     for (Candidate c : scan.candidates()) {
       out.beginObject().name("id").value(c.id()).name("variable").value(c.variable());
@@ -67,11 +73,15 @@ public final class ScanJson {
       return null;
     }
     JsonObject scan = root.get("scan").getAsJsonObject();
+    String since = optional(scan, "since");
     return new Scan(
         required(scan, "classes").getAsInt(),
         objects(root, "candidates").stream().map(ScanJson::candidate).toList(),
         strings(scan, "skipped"),
-        strings(scan, "limited"));
+        strings(scan, "limited"),
+        since == null
+            ? null
+            : new Scan.Since(since, Change.NONE, List.of(), strings(scan, "older")));
   }
 
   private static Candidate candidate(JsonObject o) {

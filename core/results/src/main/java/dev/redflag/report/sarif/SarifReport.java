@@ -59,9 +59,16 @@ public final class SarifReport {
     out.name("version").value("2.1.0");
     out.name("runs").beginArray().beginObject();
     tool(out, run);
-    if (run.isScanOnly()) {
-      // In the category of the tests, this file would close the alerts of their races.
-      out.name("automationDetails").beginObject().name("id").value("redflag-scan/").endObject();
+    // An upload closes the alerts of its category that it lacks, so each partial view has its own.
+    String category =
+        (run.isScanOnly() ? "-scan" : "")
+            + ((run.scan() != null && run.scan().since() != null) ? "-change" : "");
+    if (!category.isEmpty()) {
+      out.name("automationDetails")
+          .beginObject()
+          .name("id")
+          .value("redflag" + category + '/')
+          .endObject();
     }
     invocation(out, run, results.size());
     out.name("originalUriBaseIds").beginObject().name("SRCROOT").beginObject();

@@ -26,7 +26,8 @@ public final class ScanText {
       return "";
     }
     StringBuilder out = new StringBuilder();
-    List<Candidate> shown = all ? scan.open() : scan.likely();
+    Scan.Since since = scan.since();
+    List<Candidate> shown = (all || since != null) ? scan.open() : scan.likely();
     for (int i = 0; i < shown.size(); i++) {
       Candidate candidate = shown.get(i);
       String heading = "Candidate " + (i + 1) + ": " + title(candidate);
@@ -76,6 +77,19 @@ public final class ScanText {
               + Plural.of(scan.limited().size(), "method")
               + ": "
               + FirstNames.of(scan.limited()));
+    }
+    Scan.Since since = scan.since();
+    if (since != null) {
+      lines.add(
+          "only the change since "
+              + since.revision()
+              + " is listed."
+              + (since.older().isEmpty()
+                  ? ""
+                  : " Other code has "
+                      + Plural.of(since.older().size(), "likely candidate")
+                      + ": "
+                      + FirstNames.of(since.older())));
     }
     int open = scan.open().size();
     lines.add(

@@ -286,7 +286,9 @@ public final class TableShadow extends IdentityEntry {
     for (int run = 0; run < runs.count(); run++) {
       long written = runs.written(run);
       long read = runs.read(run);
-      for (int i = wordIndex(runs.from(run)), last = wordIndex(runs.to(run) - 1); i <= last; i += 2) {
+      for (int i = wordIndex(runs.from(run)), last = wordIndex(runs.to(run) - 1);
+          i <= last;
+          i += 2) {
         words[i] = written;
         words[i + 1] = read;
       }

@@ -101,7 +101,9 @@ public final class MethodMarks implements ClassFileTransformer {
     if (root != null && isMain) {
       log.addOnce(TestLog.Kind.CODE, "", root.toString());
       overlaps.addMainClass(className);
-    } else if (!isTest && !isJdbc) {
+    } else if (root != null && isTest) {
+      log.addOnce(TestLog.Kind.TEST_CODE, "", root.toString());
+    } else if (!isJdbc) {
       return null;
     }
     ClassReader reader = new ClassReader(bytes);

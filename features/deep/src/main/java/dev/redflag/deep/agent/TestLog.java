@@ -85,6 +85,8 @@ public final class TestLog {
     HOLDER,
     /** The directory or jar holds main code of the project. */
     CODE,
+    /** The directory or jar holds test code of the project. */
+    TEST_CODE,
     /** The test or the class took too long, and was stopped at the line in the value. */
     STOPPED
   }

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,19 +53,7 @@ public final class ClassInputs {
   public static ScannedCode read(List<Path> paths, CheckedNames checked, ClassFiles libraries)
       throws IOException {
     ClassInputs inputs = new ClassInputs(checked);
-    for (Path path : paths) {
-      if (Files.isDirectory(path)) {
-        inputs.readDirectory(path);
-      } else if (!Files.exists(path)) {
-        inputs.skipped.add(path + ": it does not exist; compile the classes first");
-      } else if (path.toString().endsWith(".class")) {
-        inputs.readFile(
-            new Source(path.toString(), String.valueOf(path.getFileName())),
-            () -> Files.newInputStream(path));
-      } else {
-        inputs.readArchive(path);
-      }
-    }
+    inputs.readAll(paths);
     Map<String, ScannedClass> classes = new TreeMap<>();
     List.copyOf(inputs.files.entrySet()).parallelStream()
         .flatMap(file -> Stream.ofNullable(inputs.parse(file.getKey(), file.getValue())))
@@ -72,6 +61,29 @@ public final class ClassInputs {
         .forEach(type -> classes.putIfAbsent(type.name, type));
     Collections.sort(inputs.skipped);
     return new ScannedCode(classes, inputs.skipped, libraries);
+  }
+
+  /** Returns the class files of all paths. */
+  public static Collection<byte[]> bytesOf(List<Path> paths) throws IOException {
+    ClassInputs inputs = new ClassInputs(new CheckedNames("", ""));
+    inputs.readAll(paths);
+    return inputs.files.values();
+  }
+
+  private void readAll(List<Path> paths) throws IOException {
+    for (Path path : paths) {
+      if (Files.isDirectory(path)) {
+        readDirectory(path);
+      } else if (!Files.exists(path)) {
+        skipped.add(path + ": it does not exist; compile the classes first");
+      } else if (path.toString().endsWith(".class")) {
+        readFile(
+            new Source(path.toString(), String.valueOf(path.getFileName())),
+            () -> Files.newInputStream(path));
+      } else {
+        readArchive(path);
+      }
+    }
   }
 
   private void readDirectory(Path directory) throws IOException {

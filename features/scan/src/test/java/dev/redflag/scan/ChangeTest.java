@@ -1,0 +1,285 @@
+package dev.redflag.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.scan.Change;
+import dev.redflag.analysis.scan.Scan;
+import dev.redflag.analysis.suppress.Suppressions;
+import dev.redflag.scan.change.Diff;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The option {@code since}, on a real repository. */
+class ChangeTest {
+  private static final String CART = "a module/src/shop/Cart.java";
+  private static final String SOURCE =
+      """
+      package shop;
+
+      import java.util.*;
+      import java.util.concurrent.*;
+
+      /** A cart. */
+      public class Cart {
+        static int old;
+        private static volatile int count;
+        private final Map<String, Integer> prices =
+            new ConcurrentHashMap<>();
+
+        public static void touch() {
+          old++;
+        }
+
+        public static void add() {
+          count++; // counts
+        }
+
+        @Deprecated
+        public synchronized int price(String item) {
+          return prices.computeIfAbsent(
+              item,
+              name -> {
+                return name.length();
+              });
+        }
+
+        public int price(int id) {
+          synchronized (this) {
+            return id;
+          }
+        }
+
+        public int unused() {
+          return 0;
+        }
+
+        class Line {
+          int total() {
+            return 7;
+          }
+        }
+      }
+      """;
+
+  @TempDir Path root;
+  @TempDir Path classes;
+
+  @BeforeEach
+  void commit() throws Exception {
+    write(CART, SOURCE);
+    git("init", "-q", "-b", "main");
+    git("add", ".");
+    git("commit", "-q", "-m", "first");
+    git("checkout", "-q", "-b", "feature");
+  }
+
+  private String git(String... arguments) throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "git",
+                "-c",
+                "user.name=a",
+                "-c",
+                "user.email=a@example.invalid",
+                "-c",
+                "commit.gpgSign=false"));
+    command.addAll(List.of(arguments));
+    Process git =
+        new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true).start();
+    String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(git.waitFor()).as(output).isZero();
+    return output;
+  }
+
+  private void write(String file, String text) throws IOException {
+    Files.createDirectories(root.resolve(file).getParent());
+    Files.writeString(root.resolve(file), text);
+  }
+
+  private Diff compileAndDiff() throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      String[] arguments =
+          Stream.concat(
+                  Stream.of("-proc:none", "-d", classes.toString()),
+                  files.map(Path::toString).filter(name -> name.endsWith(".java")))
+              .toArray(String[]::new);
+      assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    }
+    return Diff.since("main", root.resolve("a module"));
+  }
+
+  private Change change() throws IOException {
+    return compileAndDiff().changeIn(List.of(classes));
+  }
+
+  private Scan scan(boolean isLimited) throws Exception {
+    Diff diff = compileAndDiff();
+    return StaticScan.run(
+            new ScanRequest(List.of(classes), List.of(), "", "", "", isLimited ? diff : null),
+            Suppressions.read(List.of()),
+            "1")
+        .scan();
+  }
+
+  private static String shortNames(Stream<String> names) {
+    return String.join(
+        " ", names.map(name -> name.replaceFirst("^shop\\.Cart.", "")).sorted().toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          'old++;'                        | 'old--;'                     | touch                  | ''
+          'return 7;'                     | 'return 8;'                  | Line.total             | ''
+          'name.length()'                 | 'name.hashCode()'            | lambda$price$0         | ''
+          'volatile '                     | ''                           | add                    | count
+          'new ConcurrentHashMap<>()'     | 'new HashMap<>()'            | price                  | prices
+          'public synchronized'           | 'public'                     | price                  | ''
+          '  @Deprecated\\n'              | ''                           | price                  | ''
+          'synchronized (this) {'         | '{'                          | price                  | ''
+          '    old++;\\n'                 | ''                           | touch                  | ''
+          '/** A cart. */'                | '/**\\n * old count\\n */'   | ''                     | ''
+          'import java.util.*;'           | 'import java.util.Map;'      | ''                     | ''
+          '    old++;'                    | '\t\told ++;'                | ''                     | ''
+          '  public int unused() {\\n    return 0;\\n  }\\n\\n' | ''     | ''                     | ''
+          """)
+  void anEditConcernsOnlyItsMembers(String before, String after, String reach, String fields)
+      throws IOException {
+    assertThat(SOURCE).contains(before.translateEscapes());
+    write(CART, SOURCE.replace(before.translateEscapes(), after.translateEscapes()));
+
+    Change change = change();
+
+    assertThat(shortNames(change.reach().stream())).isEqualTo(reach);
+    assertThat(shortNames(change.fields().stream())).isEqualTo(fields);
+  }
+
+  @Test
+  void anOverloadIsNoPartOfTheChange() throws IOException {
+    write(CART, SOURCE.replace("public synchronized", "public"));
+    Change change = change();
+    assertThat(change.contains("shop.Cart.price(Cart.java:23)")).isTrue();
+    assertThat(change.contains("shop.Cart.price(Cart.java:32)")).isFalse();
+  }
+
+  @Test
+  void theChangeHasCommitsAndNewFilesButNotWhatTheOtherBranchHasAdded() throws Exception {
+    git("checkout", "-q", "main");
+    write(CART, SOURCE.replace("return 7;", "return 8;"));
+    git("commit", "-q", "-a", "-m", "of others");
+    git("checkout", "-q", "feature");
+    write(CART, SOURCE.replace("old++", "old--"));
+    git("commit", "-q", "-a", "-m", "own");
+    write("other/Tax.java", "package tax;\nclass Tax {\n  int rate() {\n    return 1;\n  }\n}\n");
+    String before = git("status", "--short") + git("count-objects");
+
+    assertThat(change().reach()).containsOnly("shop.Cart.touch", "tax.Tax.rate", "tax.Tax.<init>");
+    assertThat(git("status", "--short") + git("count-objects")).isEqualTo(before);
+  }
+
+  @Test
+  void aMovedFileHasOnlyItsEditsEvenIfGitDoesNotKnowItYet() throws IOException {
+    Files.delete(root.resolve(CART));
+    write(
+        "a module/src/sales/Cart.java",
+        SOURCE.replace("package shop", "package sales").replace("old++", "old--"));
+    assertThat(change().reach()).containsOnly("sales.Cart.touch");
+  }
+
+  @Test
+  void theScanListsOnlyTheCandidatesOfTheChange() throws Exception {
+    write(CART, SOURCE.replace("volatile ", ""));
+    Scan scan = scan(true);
+    assertThat(scan.candidates())
+        .extracting(Candidate::variable)
+        .containsExactly("shop.Cart.count");
+    assertThat(scan.since().older()).containsExactly("shop.Cart.old");
+    assertThat(scan.since().writers()).containsExactly("shop.Cart.add");
+  }
+
+  @Test
+  void aHiddenCacheIsLikelyOnlyInAChange() throws Exception {
+    write(
+        "a module/src/shop/Caches.java",
+        """
+        package shop;
+        import java.util.*;
+        class Computing {
+          final Map<String, Integer> lengths = new HashMap<>();
+          public int lengthOf(String s) { return lengths.computeIfAbsent(s, String::length); }
+        }
+        class LookingUp {
+          final Map<String, String> names = new HashMap<>();
+          public String of(String s) { String n = names.get(s); if (n == null) { n = s.trim(); names.put(s, n); } return n; }
+        }
+        class Mutable {
+          final Map<String, Integer> lengths = new HashMap<>();
+          int calls;
+          public int lengthOf(String s) { calls++; return lengths.computeIfAbsent(s, String::length); }
+        }
+        class Builder {
+          final Map<String, List<String>> values = new HashMap<>();
+          public Builder add(String s) { values.computeIfAbsent(s, k -> new ArrayList<>()).add(s); return this; }
+        }
+        class Registry {
+          final Map<String, Object> all = new HashMap<>();
+          public Object register(String s, Object o) { return all.containsKey(s) ? null : all.put(s, o); }
+        }
+        class Safe {
+          final Map<String, Integer> lengths = Collections.synchronizedMap(new HashMap<>());
+          public int lengthOf(String s) { return lengths.computeIfAbsent(s, String::length); }
+        }
+        """);
+
+    assertThat(scan(true).candidates())
+        .allMatch(
+            cache ->
+                cache.isLikely()
+                    && cache.reason().contains("unsafe to share")
+                    && cache.fix().contains("ConcurrentHashMap"))
+        .extracting(Candidate::variable)
+        .containsOnly("shop.Computing.lengths", "shop.LookingUp.names");
+    assertThat(scan(false).candidates())
+        .filteredOn(cache -> !cache.isLikely())
+        .extracting(Candidate::variable)
+        .contains("shop.Computing.lengths", "shop.LookingUp.names");
+  }
+
+  @Test
+  void eachObstacleHasItsAdvice(@TempDir Path other) throws Exception {
+    assertThatThrownBy(() -> Diff.since("main", other))
+        .hasMessageContaining("needs a Git work tree");
+    assertThatThrownBy(() -> Diff.since("mian", root))
+        .hasMessageContainingAll("'mian'", "git fetch");
+    assertThatThrownBy(() -> Diff.since("--all", root)).hasMessageContaining("no revision");
+
+    git("commit", "-q", "--allow-empty", "-m", "second");
+    git(
+        "clone",
+        "-q",
+        "--depth=1",
+        "--no-single-branch",
+        root.toUri().toString(),
+        other.toString());
+    assertThatThrownBy(() -> Diff.since("origin/main", other))
+        .hasMessageContainingAll("no common ancestor", "fetch-depth: 0");
+    assertThatThrownBy(() -> Diff.since("origin/other", other))
+        .hasMessageContainingAll("no revision", "fetch-depth: 0");
+  }
+}
