@@ -159,7 +159,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
   }
 
   private static boolean isCutOff(ExploredTest test) {
-    return (!test.isExplored() && !String.valueOf(test.reason()).startsWith(ExploredTest.JVM_ENDED))
+    return (!test.isExplored() && !StepLedger.isLossOfWorker(String.valueOf(test.reason())))
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 

@@ -347,11 +347,16 @@ final class OrdinaryRun {
 
   private void measureStarts(List<TestLog.Line> lines) {
     Map<String, Integer> longestByJvm = new HashMap<>();
+    Map<String, Integer> firstTestByJvm = new HashMap<>();
+    Set<TestClass> begun = new HashSet<>();
     for (TestLog.Line line : lines) {
       TestClass type = line.kind() == TestLog.Kind.PASSED ? classOf.get(line.subject()) : null;
       if (type != null) {
         int longest = longestByJvm.merge(line.jvm(), line.numbers().get(1), Math::max);
         type.coldSetUp = Math.max(type.coldSetUp, longest);
+        if (begun.add(type)) {
+          type.coldTest = firstTestByJvm.merge(line.jvm(), line.numbers().get(0), Math::max);
+        }
       }
     }
   }

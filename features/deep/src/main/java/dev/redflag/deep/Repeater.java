@@ -94,7 +94,10 @@ final class Repeater {
     ledgerOf(step).plan(agenda.tasksOf(step));
     if (addsStarts && step != DeepStep.SHARING) {
       long start =
-          agenda.tasksOf(step).stream().mapToLong(task -> task.type.startMillis()).max().orElse(0);
+          agenda.tasksOf(step).stream()
+              .mapToLong(task -> task.type.startMillis() + task.type.coldTest)
+              .max()
+              .orElse(0);
       millisLeft += start - starts.getOrDefault(step, 0L);
       starts.put(step, start);
     }

@@ -89,7 +89,8 @@ final class StepLedger {
                         + " to false.";
               } else if (hasOwnJvm
                   && firstFault.isEmpty()
-                  && detail.startsWith(ExploredTest.JVM_ENDED)) {
+                  && miss == RepetitionResult.Miss.NOT_EXPLORED
+                  && isLossOfWorker(detail)) {
                 firstFault = test + " lost its worker: " + detail + ". " + adviceFor(miss, detail);
               }
             });
@@ -237,6 +238,11 @@ final class StepLedger {
                       isOutOfTime ? " Try a larger total, or select fewer tests." : "")));
     }
     return gaps;
+  }
+
+  /** Returns true if the reason why a test was not explored is that its worker has died. */
+  static boolean isLossOfWorker(String reason) {
+    return reason.startsWith(ExploredTest.JVM_ENDED) || reason.contains("OutOfMemoryError");
   }
 
   private static String adviceFor(RepetitionResult.Miss miss, String detail) {

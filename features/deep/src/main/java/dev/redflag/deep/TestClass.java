@@ -53,6 +53,9 @@ final class TestClass {
    */
   long coldSetUp;
 
+  /** The longest time of a class's first test up to this class. It may start the application. */
+  long coldTest;
+
   TestClass(String name, Launch launch, String engine) {
     this.name = name;
     this.launch = launch;
