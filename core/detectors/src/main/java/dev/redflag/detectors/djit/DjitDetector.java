@@ -1,6 +1,7 @@
 package dev.redflag.detectors.djit;
 
 import dev.redflag.detectors.state.AccessHistory;
+import dev.redflag.detectors.state.SameEpochRules;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -9,10 +10,15 @@ import dev.redflag.runtime.thread.ThreadState;
  * write vector clock a location, of which only the first read and the first write in each epoch of
  * a thread are checked. Precise.
  */
-public final class DjitDetector extends HappensBeforeDetector {
+public final class DjitDetector extends HappensBeforeDetector implements SameEpochRules {
   @Override
   public String name() {
     return "djit";
+  }
+
+  @Override
+  public boolean ignoresRepeatedRanges() {
+    return true;
   }
 
   @Override
@@ -22,7 +28,7 @@ public final class DjitDetector extends HappensBeforeDetector {
     }
     AccessHistory x = AccessHistory.of(base, slot);
     // [DJIT+ READ SAME EPOCH], else [DJIT+ READ]
-    return !x.reads.has(t) && x.read(t, site);
+    return !x.covers(t, false) && x.read(t, site);
   }
 
   @Override
@@ -34,6 +40,6 @@ public final class DjitDetector extends HappensBeforeDetector {
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
     AccessHistory x = AccessHistory.of(base, slot);
     // [DJIT+ WRITE SAME EPOCH], else [DJIT+ WRITE]
-    return !x.writes.has(t) && x.write(t, site);
+    return !x.covers(t, true) && x.write(t, site);
   }
 }

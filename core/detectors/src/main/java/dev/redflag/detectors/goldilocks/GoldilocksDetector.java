@@ -1,5 +1,6 @@
 package dev.redflag.detectors.goldilocks;
 
+import dev.redflag.detectors.state.SameEpochRules;
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.Detector;
@@ -14,7 +15,7 @@ import dev.redflag.runtime.thread.ThreadState;
  * in the set races. Precise. The sets are brought up to date only when their location is accessed,
  * from a list of the synchronization events.
  */
-public final class GoldilocksDetector extends Detector {
+public final class GoldilocksDetector extends Detector implements SameEpochRules {
   private final EventList events;
 
   /** What is kept of a sync object, and stands for it in locksets. */
@@ -46,6 +47,11 @@ public final class GoldilocksDetector extends Detector {
     return "goldilocks";
   }
 
+  @Override
+  public boolean ignoresRepeatedRanges() {
+    return true;
+  }
+
   // ---- synchronization: who is permitted permits the other -------------------------------------
 
   @Override
@@ -75,7 +81,13 @@ public final class GoldilocksDetector extends Detector {
       mark.wasShared = true;
       to = mark.sharedMode;
     }
-    mark.last = events.release(GoldilocksThread.of(t), to);
+    mark.last = endPermit(t, to);
+  }
+
+  /** The epoch ends with the permit, so that it shows which accesses have the present one. */
+  private Release endPermit(ThreadState t, Object to) {
+    t.releaseClock();
+    return events.release(GoldilocksThread.of(t), to);
   }
 
   @Override
@@ -97,7 +109,7 @@ public final class GoldilocksDetector extends Detector {
   @Override
   public void fork(ThreadState parent, ThreadState child) {
     GoldilocksThread started = GoldilocksThread.of(child);
-    started.start = events.release(GoldilocksThread.of(parent), started.mark);
+    started.start = endPermit(parent, started.mark);
   }
 
   @Override
@@ -122,7 +134,7 @@ public final class GoldilocksDetector extends Detector {
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    if (t.holdsBack(base, slot, side, site)) {
+    if (t.holdsBack(base, slot, side, site) || isRedundantField(t, base, slot, false)) {
       return false;
     }
     t.epochUsed = true;
@@ -140,6 +152,9 @@ public final class GoldilocksDetector extends Detector {
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
+    if (isRedundantField(t, base, slot, true)) {
+      return false;
+    }
     t.epochUsed = true;
     boolean race =
         state(base, slot)

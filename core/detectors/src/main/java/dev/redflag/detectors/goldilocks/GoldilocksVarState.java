@@ -2,6 +2,7 @@ package dev.redflag.detectors.goldilocks;
 
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.thread.PriorAccess;
+import dev.redflag.runtime.thread.ThreadState;
 
 /**
  * A location's last write, and the last read of each thread since, with their permits. An access is
@@ -28,6 +29,20 @@ final class GoldilocksVarState extends VarState {
 
   /** The reads since, less those that no longer matter; null where there are none. */
   private Read reads;
+
+  /** The paper's short circuit for an access by the same thread. */
+  @Override
+  public boolean covers(ThreadState t, boolean write) {
+    if (t.isPresent(written)) {
+      return true;
+    }
+    for (Read r = write ? null : reads; r != null; r = r.next) {
+      if (t.isPresent(r.word)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** Enters a read; whether it races, with what is then told in {@code prior}. */
   boolean read(Permit mine, long word, PriorAccess prior) {

@@ -31,11 +31,9 @@ abstract class LastAccesses extends VarState {
 
   private volatile @Nullable Vectors vectors;
 
-  /**
-   * Returns true if the thread has an access in its current time frame that stands for this one.
-   */
+  @Override
   @ForceInline
-  final boolean covers(ThreadState t, boolean write) {
+  public final boolean covers(ThreadState t, boolean write) {
     if (t.isPresent(written) || (!write && t.isPresent(read))) {
       return true;
     }

@@ -1,6 +1,8 @@
 package dev.redflag.detectors.racetrack;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.thread.LocksHeld;
 import java.util.Arrays;
 
 /**
@@ -69,7 +71,7 @@ public final class LockSetTable {
   }
 
   /** Whether a set has no lock. */
-  boolean isEmpty(int index) {
+  public boolean isEmpty(int index) {
     return index == 0 || entry(index).locks.length == 0;
   }
 
@@ -81,6 +83,47 @@ public final class LockSetTable {
     int hash = hash(locks);
     Entry found = find(locks, hash);
     return (found != null ? found : add(locks, hash)).index;
+  }
+
+  /** Returns the index of the held locks that count for a read or a write. */
+  public int index(LocksHeld held, boolean write) {
+    switch (held.size()) {
+      case 0:
+        return 0;
+      case 1:
+        return write && held.isShared(0)
+            ? 0
+            : RaceTrackSync.of(held.lock(0), false).indexAlone(this);
+      default:
+        return index(locks(held, write));
+    }
+  }
+
+  /** The locks that count, each once, in order of their numbers. */
+  private static RaceTrackSync[] locks(LocksHeld held, boolean write) {
+    int n = 0;
+    RaceTrackSync[] locks = EMPTY;
+    for (int i = 0; i < held.size(); i++) {
+      if (write && held.isShared(i)) {
+        continue; // a read lock protects from no other reader
+      }
+      SyncObject object = held.lock(i);
+      RaceTrackSync lock = RaceTrackSync.of(object, false);
+      int at = 0;
+      while (at < n && locks[at].number < lock.number) {
+        at++;
+      }
+      if (at < n && locks[at] == lock) {
+        continue;
+      }
+      RaceTrackSync[] longer = new RaceTrackSync[n + 1];
+      System.arraycopy(locks, 0, longer, 0, at);
+      longer[at] = lock;
+      System.arraycopy(locks, at, longer, at + 1, n - at);
+      locks = longer;
+      n++;
+    }
+    return locks;
   }
 
   private static int hash(RaceTrackSync[] locks) {
@@ -172,7 +215,7 @@ public final class LockSetTable {
   }
 
   /** The index of the locks that two sets have in common. */
-  int intersect(int a, int b) {
+  public int intersect(int a, int b) {
     if (a == b || a == 0) {
       return a;
     }

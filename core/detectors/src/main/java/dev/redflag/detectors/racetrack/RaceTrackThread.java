@@ -1,14 +1,11 @@
 package dev.redflag.detectors.racetrack;
 
 import dev.redflag.runtime.clock.Epoch;
-import dev.redflag.runtime.sync.SyncObject;
-import dev.redflag.runtime.thread.LocksHeld;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 
 /** What RaceTrack keeps of a thread. Owned by it, but made by its starter. */
 final class RaceTrackThread {
-  private static final RaceTrackSync[] NO_LOCKS = {};
 
   /** From one and never given again, as the states of locations name the thread. */
   final int id;
@@ -182,7 +179,7 @@ final class RaceTrackThread {
   int held(ThreadState t, boolean write, LockSetTable table) {
     int known = write ? heldForWrite : held;
     if (known < 0) {
-      known = index(t.locks, write, table);
+      known = table.index(t.locks, write);
       if (write) {
         heldForWrite = known;
         sharedModify1Writing = RaceTrackEncoding.of(RaceTrackEncoding.SHARED_MODIFY1, known, 0);
@@ -193,45 +190,5 @@ final class RaceTrackThread {
       }
     }
     return known;
-  }
-
-  private static int index(LocksHeld held, boolean write, LockSetTable table) {
-    switch (held.size()) {
-      case 0:
-        return 0;
-      case 1:
-        return write && held.isShared(0)
-            ? 0
-            : RaceTrackSync.of(held.lock(0), false).indexAlone(table);
-      default:
-        return table.index(locks(held, write));
-    }
-  }
-
-  /** The locks that count, each once, in order of their numbers. */
-  private static RaceTrackSync[] locks(LocksHeld held, boolean write) {
-    int n = 0;
-    RaceTrackSync[] locks = NO_LOCKS;
-    for (int i = 0; i < held.size(); i++) {
-      if (write && held.isShared(i)) {
-        continue; // a read lock protects from no other reader
-      }
-      SyncObject object = held.lock(i);
-      RaceTrackSync lock = RaceTrackSync.of(object, false);
-      int at = 0;
-      while (at < n && locks[at].number < lock.number) {
-        at++;
-      }
-      if (at < n && locks[at] == lock) {
-        continue;
-      }
-      RaceTrackSync[] longer = new RaceTrackSync[n + 1];
-      System.arraycopy(locks, 0, longer, 0, at);
-      longer[at] = lock;
-      System.arraycopy(locks, at, longer, at + 1, n - at);
-      locks = longer;
-      n++;
-    }
-    return locks;
   }
 }

@@ -23,6 +23,11 @@ public final class AccessHistory extends VarState {
     return (AccessHistory) (there != null ? there : install(base, slot, new AccessHistory()));
   }
 
+  @Override
+  public boolean covers(ThreadState t, boolean write) {
+    return writes.has(t) || (!write && reads.has(t));
+  }
+
   /** Checks a read and enters it; whether it races, then told in {@code t.prior}. */
   public boolean read(ThreadState t, int site) {
     boolean race;

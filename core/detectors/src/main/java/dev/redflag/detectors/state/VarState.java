@@ -2,6 +2,7 @@ package dev.redflag.detectors.state;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.thread.ThreadState;
 
 /**
  * The state of a location in the reference layout; each detector has its own kind.
@@ -26,6 +27,14 @@ public abstract class VarState {
   public static VarState install(Object base, long slot, VarState made) {
     Object there = Memory.U.compareAndExchangeReference(base, Slot.writeOffset(slot), null, made);
     return there == null ? made : (VarState) there;
+  }
+
+  /**
+   * Returns true if the thread has an access in its present epoch that stands for this one. It is
+   * called without the lock.
+   */
+  public boolean covers(ThreadState t, boolean write) {
+    return false;
   }
 
   /** Takes the state's lock. Not re-entrant. */

@@ -120,7 +120,9 @@ public abstract class Detector implements ThreadObserver {
     return false;
   }
 
-  /** Returns false if the program may have made the detector drop an access that it was passed. */
+  /**
+   * Returns false if an access that the detector was passed may still matter when it is repeated.
+   */
   public boolean recordsEveryAccess() {
     return true;
   }

@@ -203,6 +203,11 @@ public final class CheckedRanges {
   @DontInline
   public static void noteRace(TableShadow shadow) {
     shadow.hasRaced = true;
+    drop(shadow);
+  }
+
+  /** Drops the ranges of an array in all threads, except one that is stored at this moment. */
+  public static void drop(TableShadow shadow) {
     if (shadow.hasCheckedRanges) {
       shadow.hasCheckedRanges = false;
       for (ThreadState thread : Threads.all()) {
