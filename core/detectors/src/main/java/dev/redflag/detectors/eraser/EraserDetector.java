@@ -76,6 +76,25 @@ public final class EraserDetector extends Detector implements FastPath {
   }
 
   @Override
+  @ForceInline
+  public boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    return isOwnOrVirgin(t, Memory.U.getLong(target, Slot.writeOffset(slot)))
+        && Stacks.trySkip(t, site)
+        && tryOwn(t, target, slot, site, write);
+  }
+
+  @Override
+  @ForceInline
+  public boolean tryRecordOwnElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    long[] words = index >= 0 && index < shadow.length() ? shadow.words(index) : null;
+    return words != null
+        && !shadow.isStale()
+        && tryRecordOwnField(t, words, TableShadow.slot(index), site, write);
+  }
+
+  @Override
   public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
     boolean hasChanged = false;
     int i = from;

@@ -22,6 +22,7 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
+import org.jspecify.annotations.Nullable;
 
 /** The hooks of single array elements. */
 public final class ElementHooks {
@@ -94,10 +95,7 @@ public final class ElementHooks {
         && !(AccessChecks.skipsRepetitions() && CheckedRanges.contains(t, array, index, write));
   }
 
-  /**
-   * Tries the other shortcuts in the order of their cost. The last two are the rules for hot sites,
-   * whose other preconditions a pass stands for.
-   */
+  /** Tries the other shortcuts in the order of their cost. */
   @ForceInline
   private static void checkElement(
       Object array, int index, int site, ThreadState t, Moment moment, boolean write) {
@@ -109,19 +107,40 @@ public final class ElementHooks {
       if (shadow != null && trySkipRepetition(t, shadow, index, write)) {
         return;
       }
-      if (HotSites.ON && Passes.has(t, site) && LoneThread.isFarOff(t) && !t.inRuntime) {
-        boolean isRecorded =
-            shadow != null
-                ? FAST_PATH.tryStoreElement(t, shadow, index, site, write)
-                : YoungCells.tryRecordElement(t, array, index, site, write);
-        if (isRecorded) {
-          return;
-        }
+      if (LoneThread.isFarOff(t)
+          && !t.inRuntime
+          && tryRecord(array, shadow, index, site, t, write)) {
+        return;
       }
       findAndCheck(array, index, site, t, moment);
     } catch (Throwable error) {
       Faults.caught("access to an array element", error);
     }
+  }
+
+  /** Records an access that cannot race. A pass stands for the preconditions of a hot site. */
+  @ForceInline
+  private static boolean tryRecord(
+      Object array,
+      @Nullable TableShadow shadow,
+      int index,
+      int site,
+      ThreadState t,
+      boolean write) {
+    if (HotSites.ON && Passes.has(t, site)) {
+      return shadow != null
+          ? FAST_PATH.tryStoreElement(t, shadow, index, site, write)
+          : YoungCells.tryRecordElement(t, array, index, site, write);
+    }
+    return shadow != null && tryRecordOwn(shadow, index, site, t, write);
+  }
+
+  @DontInline
+  private static boolean tryRecordOwn(
+      TableShadow shadow, int index, int site, ThreadState t, boolean write) {
+    HotSites.use(site);
+    return !FAST_PATH.ignores(site, write)
+        && FAST_PATH.tryRecordOwnElement(t, shadow, index, site, write);
   }
 
   @DontInline

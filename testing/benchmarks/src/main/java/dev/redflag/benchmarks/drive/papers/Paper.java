@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 /** The experiments, and their defaults for a full run and for {@code --quick}. */
 public enum Paper {
   FASTTRACK(
-      "--detectors empty,eraser,multirace,goldilocks,basicvc,djit,fasttrack --warm-up 300",
-      "--quick --measure 300 grande classic",
-      "raja tsp"),
+      "--detectors empty,eraser,multirace,goldilocks,basicvc,djit,fasttrack",
+      "--quick --warm-up 8000 --measure 1000 grande classic",
+      "--warm-up 300 raja tsp"),
   RACETRACK(
       "--detectors racetrack:lockset,racetrack:threadset,racetrack",
       "--quick --warm-up 2500 --warm-up-real 7000 --measure 2000 hedc jbb tsp h2 luindex",
