@@ -134,15 +134,12 @@ public final class GoldilocksDetector extends Detector implements SameEpochRules
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    if (t.holdsBack(base, slot, side, site) || isRedundantField(t, base, slot, false)) {
-      return false;
-    }
-    t.epochUsed = true;
-    boolean race =
-        state(base, slot)
-            .read(events.permitOf(GoldilocksThread.of(t)), Epoch.at(t.epoch, site), t.prior);
-    Stacks.remember(t, site);
-    return race;
+    return !t.holdsBack(base, slot, side, site) && access(t, base, slot, site, false, false);
+  }
+
+  @Override
+  public boolean readAtomic(ThreadState t, Object base, long slot, Object side, int site) {
+    return !t.holdsBack(base, slot, side, site) && access(t, base, slot, site, false, true);
   }
 
   @Override
@@ -152,13 +149,24 @@ public final class GoldilocksDetector extends Detector implements SameEpochRules
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    if (isRedundantField(t, base, slot, true)) {
+    return access(t, base, slot, site, true, false);
+  }
+
+  @Override
+  public boolean writeAtomic(ThreadState t, Object base, long slot, Object side, int site) {
+    return access(t, base, slot, site, true, true);
+  }
+
+  private boolean access(
+      ThreadState t, Object base, long slot, int site, boolean write, boolean atomic) {
+    GoldilocksVarState x = state(base, slot);
+    if (x.covers(t, write)) {
       return false;
     }
-    t.epochUsed = true;
+    Permit mine = events.permitOf(GoldilocksThread.of(t));
+    long word = Epoch.at(t.useEpoch(), site);
     boolean race =
-        state(base, slot)
-            .write(events.permitOf(GoldilocksThread.of(t)), Epoch.at(t.epoch, site), t.prior);
+        write ? x.write(mine, word, atomic, t.prior) : x.read(mine, word, atomic, t.prior);
     Stacks.remember(t, site);
     return race;
   }

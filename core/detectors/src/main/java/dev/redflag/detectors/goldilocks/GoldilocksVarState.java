@@ -18,6 +18,8 @@ final class GoldilocksVarState extends VarState {
     /** Epoch and site. */
     long word;
 
+    boolean isAtomic;
+
     Read next;
   }
 
@@ -27,31 +29,36 @@ final class GoldilocksVarState extends VarState {
   /** Epoch and site of that write. */
   private long written;
 
+  private boolean isWriteAtomic;
+
   /** The reads since, less those that no longer matter; null where there are none. */
   private Read reads;
 
-  /** The paper's short circuit for an access by the same thread. */
+  /**
+   * The paper's short circuit for the same thread. An atomic access has fewer races, so covers
+   * none.
+   */
   @Override
   public boolean covers(ThreadState t, boolean write) {
-    if (t.isPresent(written)) {
+    if (t.isPresent(written) && !isWriteAtomic) {
       return true;
     }
     for (Read r = write ? null : reads; r != null; r = r.next) {
       if (t.isPresent(r.word)) {
-        return true;
+        return !r.isAtomic;
       }
     }
     return false;
   }
 
   /** Enters a read; whether it races, with what is then told in {@code prior}. */
-  boolean read(Permit mine, long word, PriorAccess prior) {
+  boolean read(Permit mine, long word, boolean atomic, PriorAccess prior) {
     lock();
     Permit earlier = write;
     long earlierWord = written;
     Permit[] others;
     try {
-      others = enter(mine, word);
+      others = enter(mine, word, atomic);
     } finally {
       unlock();
     }
@@ -71,13 +78,14 @@ final class GoldilocksVarState extends VarState {
   }
 
   /** The same of a write. */
-  boolean write(Permit mine, long word, PriorAccess prior) {
+  boolean write(Permit mine, long word, boolean atomic, PriorAccess prior) {
     lock();
     Permit earlier = write;
     long earlierWord = written;
     Read taken = reads;
     write = mine;
     written = word;
+    isWriteAtomic = atomic;
     reads = null;
     unlock();
     Permit.replace(earlier, mine);
@@ -98,7 +106,7 @@ final class GoldilocksVarState extends VarState {
    *
    * @return the permits of the other reads where it is time to prune them, else null
    */
-  private Permit[] enter(Permit permit, long word) {
+  private Permit[] enter(Permit permit, long word, boolean atomic) {
     Read own = reads;
     int others = 0;
     for (; own != null && own.permit.owner != permit.owner; own = own.next) {
@@ -116,6 +124,7 @@ final class GoldilocksVarState extends VarState {
       own.permit = permit;
     }
     own.word = word;
+    own.isAtomic = atomic;
     return due;
   }
 

@@ -18,10 +18,7 @@ public enum Capability {
   SIGNALS,
   /** The shadows of JDK objects and their arrays must carry their names. */
   NAMES,
-  /**
-   * It receives atomic accesses as such, and reports no race between two of them. Otherwise they
-   * arrive as plain accesses and the hooks drop such races.
-   */
+  /** It reports no race between two atomic accesses. Otherwise the hooks drop such races. */
   SEPARATE_ATOMICS,
   /**
    * It needs the accesses to volatile fields that a handle may also access plainly. This requires

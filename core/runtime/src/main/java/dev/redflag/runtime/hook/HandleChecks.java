@@ -70,7 +70,8 @@ final class HandleChecks {
             Races.field(t, target, place.field, site, write);
           }
         } else {
-          boolean races = AccessChecks.checkField(t, place.field, target, site, write, separate);
+          boolean races =
+              AccessChecks.checkField(t, place.field, target, site, write, isAtomic(mode));
           if (races && (separate || !areBothAtomic(t, mode))) {
             Races.field(t, target, place.field, site, write);
           }
@@ -105,7 +106,7 @@ final class HandleChecks {
     boolean separate = isSeparateAtomic(mode);
     for (long i = from; i < from + count; i++) {
       if (i >= 0 && i <= Integer.MAX_VALUE) {
-        boolean races = AccessChecks.checkElement(t, array, (int) i, site, write, separate);
+        boolean races = AccessChecks.checkElement(t, array, (int) i, site, write, isAtomic(mode));
         if (races && (separate || !areBothAtomic(t, mode))) {
           Races.element(t, array, (int) i, site, write);
         }
@@ -113,9 +114,13 @@ final class HandleChecks {
     }
   }
 
-  /** Returns true if the access is passed to the detector as an atomic access. */
+  private static boolean isAtomic(int mode) {
+    return (mode & AccessModes.ATOMIC) != 0;
+  }
+
+  /** Returns true if the detector itself drops the races of this access with atomic ones. */
   private static boolean isSeparateAtomic(int mode) {
-    return SEPARATES_ATOMICS && (mode & AccessModes.ATOMIC) != 0;
+    return SEPARATES_ATOMICS && isAtomic(mode);
   }
 
   /** Returns true if this access and the earlier one that the detector found are both atomic. */
