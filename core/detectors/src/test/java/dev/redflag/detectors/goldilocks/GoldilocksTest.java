@@ -3,6 +3,7 @@ package dev.redflag.detectors.goldilocks;
 import static dev.redflag.testkit.dsl.Script.RACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.testkit.dsl.Script;
@@ -103,5 +104,15 @@ class GoldilocksTest {
       writer.send(script.sync("other"));
     }
     reader.receive(edge);
+  }
+
+  @Test
+  void aPlainWriteIsRecordedAfterAnAtomicOneOfTheSameEpoch() {
+    writer.writeAtomic(second);
+    writer.writeAt(second, 77);
+
+    ScriptThread other = script.thread();
+    other.read(second, RACE);
+    assertThat(Epoch.site(other.state.prior.word)).isEqualTo(77);
   }
 }

@@ -51,6 +51,15 @@ public final class ScriptThread {
     return script.detector.write(state, x.base(), x.slot(), x.side(), site);
   }
 
+  /** Writes atomically; fails if the detector reports a race. */
+  public void writeAtomic(ScriptLocation x) {
+    expect(
+        "write",
+        x,
+        false,
+        script.detector.writeAtomic(state, x.base(), x.slot(), x.side(), script.site()));
+  }
+
   private void expect(String what, ScriptLocation x, boolean expected, boolean actual) {
     if (expected != actual) {
       throw new AssertionError(
