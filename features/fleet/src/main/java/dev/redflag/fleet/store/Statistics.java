@@ -3,7 +3,6 @@ package dev.redflag.fleet.store;
 import static dev.redflag.fleet.store.VersionKey.OF_VERSION;
 
 import dev.redflag.fleet.FleetStatus;
-import dev.redflag.fleet.StoreSize;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -61,18 +60,6 @@ final class Statistics {
             + " limit "
             + NEXT_PAIRS_SHOWN;
     return sql.texts(query, key).stream().map(row -> row[0] + "," + row[1]).toList();
-  }
-
-  StoreSize size() throws SQLException {
-    return new StoreSize(
-        sql.number(
-            sql.locksRows()
-                ? "select pg_database_size(current_database())"
-                : "select page_count * page_size from pragma_page_count(), pragma_page_size()"),
-        sql.number("select count(*) from run"),
-        sql.number("select count(*) from pair"),
-        sql.number("select count(*) from seen_site"),
-        sql.number("select count(*) from finding"));
   }
 
   private long number(String query, VersionKey key) throws SQLException {

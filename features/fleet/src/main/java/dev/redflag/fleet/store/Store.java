@@ -5,7 +5,6 @@ import dev.redflag.fleet.FleetStatus;
 import dev.redflag.fleet.RunReport;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
-import dev.redflag.fleet.StoreSize;
 import dev.redflag.fleet.Version;
 import dev.redflag.pairs.file.Pairs;
 import java.sql.SQLException;
@@ -127,11 +126,6 @@ public final class Store implements AutoCloseable {
   /** Returns one JSON report per finding of a program, or of all programs if it is null. */
   public List<String> findings(@Nullable String program) throws StoreException {
     return database.query(tables -> tables.findings().contents(program));
-  }
-
-  /** Measures the store. This is slow, because it counts rows. */
-  public StoreSize size() throws StoreException {
-    return database.query(tables -> tables.statistics().size());
   }
 
   /**

@@ -6,7 +6,6 @@ import dev.redflag.fleet.RunReport.Kind;
 import dev.redflag.fleet.SitePairName;
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
-import dev.redflag.fleet.StoreSize;
 import dev.redflag.fleet.Version;
 import dev.redflag.fleet.store.Store;
 import java.util.ArrayList;
@@ -66,8 +65,6 @@ public final class Simulation {
    * @param asking time to open the store and be told what to do
    * @param telling time to open it and tell
    * @param proved by which run each race was proved, in order; as many as were
-   * @param size of the store at the end
-   * @param bytesARun by which the store grew in the second half, when the pairs were in
    * @param acknowledged the ids of the runs whose reports the store has accepted
    */
   public record Result(
@@ -82,8 +79,6 @@ public final class Simulation {
       Latencies asking,
       Latencies telling,
       List<Integer> proved,
-      StoreSize size,
-      double bytesARun,
       Set<String> acknowledged) {}
 
   private final StoreAddress address;
@@ -106,7 +101,6 @@ public final class Simulation {
   private int deferred;
   private final List<RunReport> leftOver = new ArrayList<>();
   private String trouble;
-  private StoreSize half;
 
   /**
    * @param address of a store that is empty, or not there yet
@@ -145,7 +139,7 @@ public final class Simulation {
         join(jvm);
       }
       upload(leftOver);
-      return result((System.nanoTime() - start) / 1e9, store.size());
+      return result((System.nanoTime() - start) / 1e9);
     }
   }
 
@@ -163,10 +157,9 @@ public final class Simulation {
     }
   }
 
-  private synchronized Result result(double seconds, StoreSize size) {
+  private synchronized Result result(double seconds) {
     List<Integer> proved = new ArrayList<>(provedBy.values());
     proved.sort(null);
-    int second = settings.runs() - settings.runs() / 2;
     return new Result(
         program.pairs().pairs(),
         observed,
@@ -179,8 +172,6 @@ public final class Simulation {
         Latencies.of(Arrays.copyOf(asking, asked)),
         Latencies.of(Arrays.copyOf(telling, ended)),
         proved,
-        size,
-        half == null ? 0 : Math.max(0, size.bytes() - half.bytes()) / (double) second,
         Set.copyOf(acknowledged));
   }
 
@@ -217,10 +208,7 @@ public final class Simulation {
     try (Store store = Store.open(address)) {
       while (!reports.isEmpty()) {
         store.report(reports.get(0));
-        boolean halfway = ended(reports.remove(0), System.nanoTime() - start);
-        if (halfway) {
-          measureHalf(store);
-        }
+        ended(reports.remove(0), System.nanoTime() - start);
         start = System.nanoTime();
       }
     } catch (StoreException e) {
@@ -238,8 +226,8 @@ public final class Simulation {
     asking[asked++] = nanos;
   }
 
-  /** Records an acknowledged run, and returns true if it completes the first half. */
-  private synchronized boolean ended(RunReport report, long nanos) {
+  /** Records an acknowledged run. */
+  private synchronized void ended(RunReport report, long nanos) {
     telling[ended++] = nanos;
     acknowledged.add(report.run());
     observed += report.kind() == Kind.OBSERVE ? 1 : 0;
@@ -249,19 +237,6 @@ public final class Simulation {
     }
     for (SitePairName pair : report.othersProved()) {
       provedBy.putIfAbsent(program.race(pair.first(), pair.second()), ended);
-    }
-    return ended == settings.runs() / 2;
-  }
-
-  /** Measures outside the lock, so that other JVMs do not keep their connections meanwhile. */
-  private void measureHalf(Store store) {
-    try {
-      StoreSize size = store.size();
-      synchronized (this) {
-        half = size;
-      }
-    } catch (StoreException e) {
-      // The run itself has succeeded, and only the growth per run stays unknown.
     }
   }
 

@@ -32,13 +32,12 @@ class SimulationTest {
     assertThat(result.failed()).isZero();
     assertThat(result.observed() + result.chased()).isEqualTo(120);
     assertThat(result.proved()).hasSize(2).allSatisfy(run -> assertThat(run).isBetween(3, 120));
-    assertThat(result.size().runs()).isEqualTo(120);
-    assertThat(result.size().pairs()).isEqualTo(52);
-    assertThat(result.size().bytes()).isGreaterThan(50_000);
     assertThat(result.asking().median()).isPositive();
     assertThat(result.asking().longest()).isGreaterThanOrEqualTo(result.asking().most());
     try (Store store = Store.openToRead(address())) {
       FleetStatus status = store.status().get(0);
+      assertThat(status.runs()).isEqualTo(120);
+      assertThat(status.seen() + status.tried() + status.proved()).isEqualTo(52);
       assertThat(status.proved()).isEqualTo(2);
       assertThat(status.unreported()).isZero();
     }
@@ -53,7 +52,9 @@ class SimulationTest {
   void manyAtATimeLoseNoRun() throws Exception {
     Simulation.Result result = simulate(16, 200, 100, 3, 0.5);
     assertThat(result.failed()).as(result.trouble()).isZero();
-    assertThat(result.size().runs()).isEqualTo(200);
+    try (Store store = Store.openToRead(address())) {
+      assertThat(store.status().get(0).runs()).isEqualTo(200);
+    }
     assertThat(result.observed() + result.chased()).isEqualTo(200);
   }
 
@@ -64,7 +65,7 @@ class SimulationTest {
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("use an empty store");
     try (Store store = Store.openToRead(address())) {
-      assertThat(store.size().runs()).isEqualTo(1);
+      assertThat(store.status().get(0).runs()).isEqualTo(1);
     }
   }
 
