@@ -214,7 +214,7 @@ class LaunchIT {
             new Outcome(
                 69,
                 "",
-                "redflag: no JVM was checked: 'sh -c exit 0' ended with status 0 without"
+                "redflag: no JVM was checked: 'sh -c ...' ended with status 0 without"
                     + " starting a JVM that loads the agent.\n"));
   }
 

@@ -26,6 +26,12 @@ public final class ShellWords {
     return start + PLACEHOLDER + "ARG_" + variable;
   }
 
+  /** Returns a word with dots instead of its placeholder, if it has one. */
+  public static String withDots(String word) {
+    int placeholder = word.indexOf(PLACEHOLDER);
+    return placeholder < 0 ? word : word.substring(0, placeholder) + "...";
+  }
+
   public static String join(List<String> words) {
     return words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
   }

@@ -125,7 +125,8 @@ public final class Diagnosis {
     Launch.Attempt attempt = new Launch(Map.of(), words).attempt();
     Trial trial = attempt.trial();
     Run run = trial.outcome().merged(new Tool(Version.text(), "", ""));
-    out.println("The command '" + PrintedCommand.text(words) + "' ended with " + trial.status());
+    out.println(
+        "The command '" + PrintedCommand.description(words) + "' ended with " + trial.status());
     attached(trial);
     if (!trial.jvms().isEmpty()) {
       out.println("Findings: " + run.open() + ", and " + run.suppressed() + " suppressed");
@@ -148,7 +149,7 @@ public final class Diagnosis {
       String runs =
           jvm.command().isEmpty()
               ? "no main class"
-              : PrintedCommand.text(List.of(jvm.command().split(" +")));
+              : PrintedCommand.description(List.of(jvm.command().split(" +")));
       lines.add("process " + jvm.pid() + ", Java " + jvm.version() + ": " + runs);
     }
     list("Attached to " + lines.size() + (lines.size() == 1 ? " JVM" : " JVMs"), lines);

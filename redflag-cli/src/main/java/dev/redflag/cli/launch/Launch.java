@@ -304,7 +304,8 @@ public final class Launch {
   }
 
   private String whyNoJvm(Trial trial) {
-    String ended = "'" + PrintedCommand.text(command) + "' ended with status " + trial.status();
+    String ended =
+        "'" + PrintedCommand.description(command) + "' ended with status " + trial.status();
     return trial.buildTool()
         ? "no test JVM was checked: "
             + ended

@@ -57,6 +57,11 @@ public final class PrintedCommand {
     return ShellWords.join(words(command));
   }
 
+  /** Returns a command for a message. Nobody pastes it, so dots stand for what is left out. */
+  static String description(List<String> command) {
+    return String.join(" ", words(command).stream().map(ShellWords::withDots).toList());
+  }
+
   /** Returns the words of a command, for {@link ShellWords#join}. */
   static List<String> words(List<String> command) {
     List<String> words = new ArrayList<>();

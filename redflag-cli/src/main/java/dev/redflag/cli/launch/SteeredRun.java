@@ -119,7 +119,7 @@ public record SteeredRun(
         throw new CommandException(
             ExitStatus.NOT_ATTACHED,
             "no JVM was checked: '"
-                + PrintedCommand.text(command)
+                + PrintedCommand.description(command)
                 + "' started no JVM that loads the agent");
       }
       if (ended
@@ -128,7 +128,7 @@ public record SteeredRun(
         throw new CommandException(
             ExitStatus.NOT_ATTACHED,
             "no class was checked: '"
-                + PrintedCommand.text(command)
+                + PrintedCommand.description(command)
                 + "' ended with status "
                 + process.exitValue()
                 + " without loading a class of the program");
