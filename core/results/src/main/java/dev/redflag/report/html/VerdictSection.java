@@ -56,7 +56,7 @@ record VerdictSection(Run run, FailurePolicy policy, List<Entry> entries) {
           "No code ran, and only a run can prove a race. Candidates fail a build only with the option failOnCandidates.");
     } else {
       html.text(
-          "This run passes. Nothing that fails it was found in the code that ran and was checked.");
+          "This run passes Redflag's check. Nothing that fails it was found in the code that ran and was checked.");
     }
     html.markup("</p>\n");
     for (Notice notice : run.notices()) {

@@ -79,7 +79,7 @@ class HtmlReportTest {
   void aRunWithoutFindingsSaysSo() throws IOException {
     Run samples = Samples.run();
     assertThat(page(new Run(samples.tool(), List.of(), samples.coverage()), "index.html"))
-        .contains("<h1>Redflag: passed</h1>", "This run passes.")
+        .contains("<h1>Redflag: passed</h1>", "This run passes")
         .doesNotContain("<script");
   }
 
