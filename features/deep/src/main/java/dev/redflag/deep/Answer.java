@@ -188,6 +188,8 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
     if (result instanceof Failure failure && failure.suspected()) {
       sentences.addAll(failure.notes());
+    } else if (result instanceof Failure failure && failure.fix() != null) {
+      sentences.add(Failure.FIX + failure.fix() + ".");
     } else if (result instanceof Finding finding && finding.context().doubt() != null) {
       sentences.add(finding.context().doubt());
     } else if (result instanceof RowRace race && race.doubt() != null) {

@@ -91,6 +91,34 @@ class AnswerTest {
   }
 
   @Test
+  void theEntryOfAFailedScheduleHasItsFix() {
+    List<String> notes = List.of("Inside the library:", "Fix: hold one lock.");
+    Failure failure =
+        new Failure(
+            "f",
+            Failure.Kind.HANG,
+            "A#a",
+            "hangs",
+            "",
+            List.of(),
+            null,
+            false,
+            List.of(),
+            List.of(),
+            null,
+            List.of(),
+            notes,
+            false,
+            Failure.Names.NONE,
+            null);
+
+    assertThat(
+            new Answer(runWith(List.of(failure)), FailurePolicy.ALL, result -> "").text(List.of()))
+        .contains("Fix: hold one lock.\n")
+        .doesNotContain("Inside the library");
+  }
+
+  @Test
   void timeoutsAfterTheSameStallAreOneEntryAndComeLast() {
     Failure.Margin stall = new Failure.Margin(1_000, "mailer", "Mail.send(Mail.java:7)");
     List<Failure> failures =
