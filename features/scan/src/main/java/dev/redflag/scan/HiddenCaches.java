@@ -32,7 +32,12 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
 
   private record Fill(ScannedMethod method, CodeStep step, String map) {}
 
-  /** Returns the candidates. Only those of a change are likely. */
+  private record Caches(Map<ScannedField, Fill> fills, boolean hasOtherState) {}
+
+  /**
+   * Returns the candidates. Only those of a change are likely. A change also shows a cache in a
+   * class with other state that changes, because that is often only configuration.
+   */
   static List<Candidate> in(CodeWalk walk, Change change) {
     List<Candidate> candidates = new ArrayList<>();
     for (ScannedClass type : walk.code.classes()) {
@@ -40,23 +45,28 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
           && !type.isAnonymous
           && !type.annotations.contains("NotThreadSafe")
           && type.methods.values().stream().noneMatch(ScannedMethod::locks)) {
-        new HiddenCaches(walk, type)
-            .fills()
-            .forEach((field, fill) -> candidates.add(describe(field, fill, change)));
+        Caches caches = new HiddenCaches(walk, type).find();
+        caches.fills.forEach(
+            (field, fill) -> {
+              boolean isNew = change.fields().contains(field.toString());
+              if (isNew || !caches.hasOtherState) {
+                candidates.add(describe(field, fill, isNew, caches.hasOtherState));
+              }
+            });
       }
     }
     return candidates;
   }
 
-  /** Returns the caches of the class, or none if it has other state that changes. */
-  private Map<ScannedField, Fill> fills() {
+  private Caches find() {
+    boolean hasOtherState = false;
     Map<ScannedField, Fill> fills = new LinkedHashMap<>();
     for (ScannedMethod method : type.methods.values()) {
       for (CodeStep step : isPartOfConstruction(method) ? List.<CodeStep>of() : method.steps) {
         if (step.kind() == CodeStep.Kind.WRITE
             && ownField(step) != null
             && !method.initializes(step)) {
-          return Map.of();
+          hasOtherState = true;
         }
         ScannedField field = receiverOf(method, step);
         String object = field == null ? null : unsafeClassIn(field);
@@ -68,11 +78,11 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
         if (object.endsWith("Map") && fillsCache(method, step, field)) {
           fills.putIfAbsent(field, new Fill(method, step, object.replace('/', '.')));
         } else if (!EVICTIONS.contains(step.symbol().name())) {
-          return Map.of();
+          hasOtherState = true;
         }
       }
     }
-    return fills;
+    return new Caches(fills, hasOtherState);
   }
 
   private boolean isPartOfConstruction(ScannedMethod method) {
@@ -129,9 +139,10 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
                             && field.equals(receiverOf(method, each))));
   }
 
-  private static Candidate describe(ScannedField field, Fill fill, Change change) {
+  private static Candidate describe(
+      ScannedField field, Fill fill, boolean isNew, boolean hasOtherState) {
     String frame = fill.method.frame(fill.step);
-    boolean isNew = change.fields().contains(field.toString());
+    boolean isLikely = isNew && !hasOtherState;
     Candidate.Use use =
         new Candidate.Use(
             true,
@@ -150,14 +161,16 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
         List.of(field.toString()),
         field.owner.toString(),
         RaceClass.COLLECTION_MISUSE,
-        isNew ? SCORE_IN_CHANGE : SCORE,
-        (isNew ? "this change makes the class unsafe to share: it looks" : "its class looks")
-            + " immutable, but a query fills this cache without a lock",
+        isLikely ? SCORE_IN_CHANGE : SCORE,
+        hasOtherState
+            ? "a query fills this cache without a lock, which is a race if threads share the object"
+            : (isNew ? "this change makes the class unsafe to share: it looks" : "its class looks")
+                + " immutable, but a query fills this cache without a lock",
         Advice.ofCollection(fill.map, VariableUse.SINGLE_STEPS),
         use,
         use,
         null,
         null,
-        isNew ? Set.of(Candidate.Trait.LIKELY) : Set.of());
+        isLikely ? Set.of(Candidate.Trait.LIKELY) : Set.of());
   }
 }

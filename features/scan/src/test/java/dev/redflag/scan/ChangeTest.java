@@ -247,7 +247,12 @@ class ChangeTest {
         }
         """);
 
-    assertThat(scan(true).candidates())
+    Scan ofChange = scan(true);
+    assertThat(ofChange.candidates())
+        .filteredOn(cache -> !cache.isLikely())
+        .extracting(Candidate::variable)
+        .containsExactly("shop.Mutable.lengths");
+    assertThat(ofChange.likely())
         .allMatch(
             cache ->
                 cache.isLikely()
@@ -258,7 +263,8 @@ class ChangeTest {
     assertThat(scan(false).candidates())
         .filteredOn(cache -> !cache.isLikely())
         .extracting(Candidate::variable)
-        .contains("shop.Computing.lengths", "shop.LookingUp.names");
+        .contains("shop.Computing.lengths", "shop.LookingUp.names")
+        .doesNotContain("shop.Mutable.lengths");
   }
 
   @Test
