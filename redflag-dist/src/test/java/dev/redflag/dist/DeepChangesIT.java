@@ -55,7 +55,7 @@ class DeepChangesIT {
         }
         """);
 
-    assertThat(project.run("deep").passed()).contains("Twins finished 1 of 6 tests.");
+    assertThat(project.run("deep").passed()).contains("Twins finished 1 of 5 tests.");
     for (String file : files) {
       assertThat(project.sample.read(file)).startsWith("of the user\n");
     }
