@@ -7,6 +7,7 @@ import dev.redflag.runtime.site.UnmodelledCalls;
 import dev.redflag.runtime.thread.CallChain;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.runtime.thread.TraceLoaders;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -65,7 +66,12 @@ public final class JdkWaits {
     }
     boolean outer = t.enterRuntime();
     try {
-      count(t, new CallChain().frames());
+      CallChain trace = new CallChain();
+      Class<?> caller = TraceLoaders.findCaller(trace, PARKING);
+      // A program that parks by itself may do so very often, and its frames are not needed.
+      if (caller == null || isJdk(caller.getModule().getName())) {
+        count(t, trace.frames());
+      }
     } catch (Throwable error) {
       Faults.caught("wait without a rule", error);
     } finally {
@@ -121,7 +127,10 @@ public final class JdkWaits {
   }
 
   private static boolean isJdk(StackTraceElement frame) {
-    String module = frame.getModuleName();
+    return isJdk(frame.getModuleName());
+  }
+
+  private static boolean isJdk(String module) {
     return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
   }
 }

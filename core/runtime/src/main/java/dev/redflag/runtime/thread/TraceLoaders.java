@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a stack trace keeps a class loader alive that the program may drop. That is far
+ * Examines the classes of a stack trace, as for a loader that the program may drop. That is far
  * cheaper than resolving its frames. HotSpot holds the frames' classes in nested arrays.
  */
 @NullMarked
@@ -38,6 +38,28 @@ public final class TraceLoaders {
   /** Returns true if a stack trace has a frame of a loader that may be dropped. */
   static boolean holdsDroppable(CallChain trace) {
     return findDroppable(Memory.U.getReference(trace, BACKTRACE)) != null;
+  }
+
+  /**
+   * Returns the class of the first frame outside the runtime and one other class, if there is one.
+   */
+  public static @Nullable Class<?> findCaller(CallChain trace, String skipped) {
+    return findCaller(Memory.U.getReference(trace, BACKTRACE), skipped);
+  }
+
+  private static @Nullable Class<?> findCaller(@Nullable Object part, String skipped) {
+    if (part instanceof Class<?> type) {
+      return OwnPackages.isRuntime(type.getName()) || type.getName().equals(skipped) ? null : type;
+    }
+    if (part instanceof Object[] parts) {
+      for (Object each : parts) {
+        Class<?> found = findCaller(each, skipped);
+        if (found != null) {
+          return found;
+        }
+      }
+    }
+    return null;
   }
 
   private static @Nullable ClassLoader findDroppable(@Nullable Object part) {
