@@ -41,10 +41,8 @@ final class ExcusedAccesses {
   static boolean tryRecord(
       ThreadState t, AtomicAccesses all, int site, boolean write, boolean atomic) {
     long word = Epoch.at(t.epoch, site) | (write ? WRITE : 0);
-    for (long known :
-        atomic
-            ? all.excusedAtomics
-            : all.excused) { // No other thread removes a word of this epoch.
+    long[] words = atomic ? all.excusedAtomics : all.excused;
+    for (long known : words) { // No other thread removes a word of this epoch.
       if (known == word) {
         return false;
       }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Examines the classes of a stack trace, as for a loader that the program may drop. That is far
- * cheaper than resolving its frames. HotSpot holds the frames' classes in nested arrays.
+ * Examines the classes of a stack trace without resolving its frames, which is far more expensive.
+ * HotSpot holds those classes in nested arrays.
  */
 @NullMarked
 public final class TraceLoaders {
