@@ -1,7 +1,7 @@
 import kotlinx.coroutines.*
 import org.junit.jupiter.api.Test
 
-/** Only the last test puts a fake into shared state. */
+/** Only the last test swaps a fake into shared state, and back. */
 class SuspendingTest {
     @Test
     fun switchesContext() = runBlocking {
@@ -20,6 +20,10 @@ class SuspendingTest {
 
     @Test
     fun swapsInsideABlock() = runBlocking {
-        withContext(Dispatchers.Default) { Hall.bell = Runnable {} }
+        withContext(Dispatchers.Default) {
+            val saved = Hall.bell
+            Hall.bell = Runnable {}
+            Hall.bell = saved
+        }
     }
 }

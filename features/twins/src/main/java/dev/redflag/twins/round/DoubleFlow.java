@@ -4,9 +4,7 @@ import dev.redflag.instrument.classfile.ClassFiles;
 import dev.redflag.instrument.flow.Instructions;
 import dev.redflag.runtime.work.ToolPackages;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,24 +37,18 @@ import org.objectweb.asm.tree.analysis.BasicValue;
 
 /**
  * Follows test doubles (mocks, fakes and lambdas of tests) through bytecode, and notices when one
- * is stored in shared state. Where it cannot read the code, it assumes such a store.
+ * is stored in shared state. Where it cannot read the code, it goes by the names of methods.
  */
 final class DoubleFlow {
   /*
    * An abstract value says what a reference may be: a double or an object built around one, an
    * object that the test has created, or one that existed before. All test code is interpreted, and
    * other code if it receives a double or if the origin of its result matters.
-   *
-   * A double in an object of the test stays there, unless the test itself stores something else in
-   * the same way. That counts too, because the twins may share that object.
    */
 
   private static final int MOCKED = 1;
   private static final int FRESH = 2;
   private static final int SHARED = 4;
-
-  /** A new object that was built around a shared one, so its parts may be shared. */
-  private static final int AROUND_SHARED = 8;
 
   private static final int MAX_DEPTH = 12;
 
@@ -81,11 +73,6 @@ final class DoubleFlow {
       Pattern.compile(
           ".*\\.((set|write\\w*)Field(Value)?|setInternalState)"
               + "|java/lang/(reflect/(Field\\.set|Method\\.invoke)|invoke/(VarHandle\\.\\w*[sS]et\\w*|MethodHandle\\.invoke\\w*))");
-
-  private static final Pattern CONSTANT_TYPES =
-      Pattern.compile(
-          "Ljava/(lang/(String|Class|Boolean|Character|Byte|Short|Integer|Long|Float|Double)|(math|time)/.*"
-              + "|util/(Locale|UUID|Currency|regex/Pattern|concurrent/TimeUnit)|nio/(charset/Charset|file/Path)|net/UR[IL]|io/File);");
 
   /** An object whose class has no other supertypes cannot stand in for a collaborator. */
   private static final Set<String> VALUE_TYPES =
@@ -120,26 +107,21 @@ final class DoubleFlow {
   }
 
   /**
-   * An instruction of test code that installs a double.
+   * An instruction of test code that stores or passes on an object.
    *
-   * @param way the field or the method through which it stores
+   * @param way the field or the method through which it does so
    * @param line its file and line
-   * @param keepsResult whether the test keeps what the call returns, which may be the earlier
-   *     object
+   * @param targets the kinds of the objects in which it stores a double; 0 if it passes on none
    */
-  private record Swap(
-      @Nullable AbstractInsnNode insn,
-      String way,
-      String line,
-      boolean isInTestMethod,
-      boolean keepsResult) {}
+  private record Use(
+      AbstractInsnNode insn, String way, String line, int targets, boolean isInTestMethod) {}
 
   private record Call(MethodNode method, List<Integer> arguments) {}
 
-  /** What a call returns, and whether it stores a double in any object. */
+  /** What a call returns, and the kinds of the objects in which it stores a double. */
   private static final class Effect {
     int result;
-    boolean stores;
+    int targets;
   }
 
   private final ClassFiles files;
@@ -155,20 +137,7 @@ final class DoubleFlow {
   /** By allocation, what its object has received. */
   private final IdentityHashMap<AbstractInsnNode, Integer> contents = new IdentityHashMap<>();
 
-  /** The calls and stores of test code that install a double, and those that pass on none. */
-  private final Set<Swap> installs = new LinkedHashSet<>();
-
-  private final Set<String> others = new HashSet<>();
-
-  /** By way of storing, the instructions of test code that use it. */
-  private final Map<String, Set<AbstractInsnNode>> uses = new HashMap<>();
-
-  /** The instructions of test code that have put a double into shared state. */
-  private final Set<Swap> swaps = new LinkedHashSet<>();
-
-  /** Counts the stores into shared state, so that a caller notices those of its callees. */
-  private int sharedStores;
-
+  private final Set<Use> uses = new LinkedHashSet<>();
   private boolean inTestMethod;
   private boolean hasMocks;
   private boolean learned;
@@ -201,11 +170,8 @@ final class DoubleFlow {
   }
 
   void forgetSwaps() {
-    swaps.clear();
     uses.clear();
     effects.clear();
-    installs.clear();
-    others.clear();
   }
 
   /**
@@ -216,21 +182,49 @@ final class DoubleFlow {
     effects.clear();
   }
 
-  /** Returns the line of the first store of a double that the twins may share, if there is one. */
+  /**
+   * Returns the line of the first store of a double that the twins may share, if there is one. They
+   * may share an object of the test too, which matters if the test replaces the double in it.
+   */
   @Nullable String firstSwap() {
-    return allSwaps().map(Swap::line).findFirst().orElse(null);
+    return firstLine(use -> (use.targets & SHARED) != 0 || restoresOf(use).findAny().isPresent());
   }
 
   /** Returns the line of a swap that one twin could undo at the wrong time, if there is one. */
   @Nullable String firstUndoneSwap() {
-    return allSwaps().filter(this::isUndoneEarly).map(Swap::line).findFirst().orElse(null);
+    return firstLine(use -> (use.targets & SHARED) != 0 && isUndoneEarly(use));
   }
 
-  private boolean isUndoneEarly(Swap swap) {
-    Set<AbstractInsnNode> all = uses.getOrDefault(swap.way, Set.of());
-    return swap.isInTestMethod
-        ? (swap.keepsResult || all.size() > 1)
-        : all.stream().anyMatch(insn -> !insn.equals(swap.insn) && followsAction(insn));
+  private @Nullable String firstLine(Predicate<Use> condition) {
+    return uses.stream()
+        .filter(use -> use.targets != 0)
+        .filter(condition)
+        .map(Use::line)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Stream<Use> restoresOf(Use swap) {
+    return uses.stream().filter(use -> use.targets == 0 && use.way.equals(swap.way));
+  }
+
+  private boolean isUndoneEarly(Use swap) {
+    return (swap.isInTestMethod && keepsMeansToUndo(swap.insn))
+        || restoresOf(swap).anyMatch(use -> swap.isInTestMethod || followsAction(use.insn));
+  }
+
+  /** Returns true if the test keeps a result that may be the earlier object, or may restore it. */
+  private boolean keepsMeansToUndo(AbstractInsnNode insn) {
+    if (!(insn instanceof MethodInsnNode call) || call.getNext().getOpcode() == Opcodes.POP) {
+      return false;
+    }
+    Type result = Type.getReturnType(call.desc);
+    return List.of(Type.getArgumentTypes(call.desc)).contains(result)
+        || (result.getSort() == Type.OBJECT
+            && Stream.concat(
+                    Stream.of(result.getInternalName()),
+                    classOf(result.getInternalName()).interfaces.stream())
+                .anyMatch(name -> name.matches("java/.*(Closeable|Runnable)")));
   }
 
   /** Returns true if a method has main code do something else before an instruction. */
@@ -244,11 +238,6 @@ final class DoubleFlow {
                     && !isLibrary(call.owner)
                     && !isTestCode(call.owner)
                     && !UNKNOWN_STORES.matcher(call.name).matches());
-  }
-
-  private Stream<Swap> allSwaps() {
-    return Stream.concat(
-        swaps.stream(), installs.stream().filter(swap -> others.contains(swap.way)));
   }
 
   /** Returns true if this pass has found a fact that earlier code may depend on. */
@@ -316,7 +305,7 @@ final class DoubleFlow {
         new Analyzer<>(new Step(type, call, effect, depth, resultDepth))
             .analyze(type.name, call.method);
       } catch (AnalyzerException e) {
-        swaps.add(new Swap(null, "", String.valueOf(type.sourceFile), true, true));
+        effect.targets = SHARED;
       }
     }
     return effect;
@@ -332,9 +321,8 @@ final class DoubleFlow {
     private final int resultDepth;
     private int parameters;
 
-    /** The instructions that have installed a double on some path. */
-    private final Set<AbstractInsnNode> seenWithDouble =
-        Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The kinds of the objects in which the current instruction has stored a double. */
+    private int targets;
 
     Step(ClassNode type, Call call, Effect effect, int depth, int resultDepth) {
       super(Opcodes.ASM9);
@@ -417,26 +405,21 @@ final class DoubleFlow {
         throws AnalyzerException {
       BasicValue plain = super.unaryOperation(insn, value);
       if (insn instanceof FieldInsnNode field && insn.getOpcode() == Opcodes.PUTSTATIC) {
-        if (isTestCode(field.owner) && kindsOf(value) != 0) {
+        if (isTestCode(field.owner)) {
           assign(field, value);
-          note(insn, field.owner + '.' + field.name, (kindsOf(value) & MOCKED) != 0);
         }
-        int before = sharedStores;
-        sharedStores += ((kindsOf(value) & MOCKED) != 0 && !isTestCode(field.owner)) ? 1 : 0;
-        noteUse(insn, field.owner + '.' + field.name, before);
+        // Each set-up may assign a static field of the tests again.
+        store(null, isTestCode(field.owner) ? FRESH : SHARED, kindsOf(value));
+        noteUse(insn, field.owner + '.' + field.name, kindsOf(value));
         return plain;
       } else if (insn instanceof FieldInsnNode field) {
-        return as(plain, isTestCode(field.owner) ? kindsOf(field) : partOf(kindsOf(value)));
+        return as(plain, isTestCode(field.owner) ? kindsOf(field) : (kindsOf(value) & ~MOCKED));
       }
       return switch (insn.getOpcode()) {
         case Opcodes.CHECKCAST -> value;
         case Opcodes.ANEWARRAY -> new Ref(FRESH, insn);
         default -> as(plain, FRESH);
       };
-    }
-
-    private int partOf(int whole) {
-      return (whole & ~MOCKED) | ((whole & AROUND_SHARED) == 0 ? 0 : SHARED);
     }
 
     private void assign(FieldInsnNode field, BasicValue value) {
@@ -451,9 +434,8 @@ final class DoubleFlow {
       if (insn instanceof FieldInsnNode field && isTestCode(field.owner)) {
         assign(field, second);
       } else if (insn instanceof FieldInsnNode field) {
-        int before = sharedStores;
-        note(insn, field.owner + '.' + field.name, store(first, kindsOf(first), kindsOf(second)));
-        noteUse(insn, field.owner + '.' + field.name, before);
+        store(first, kindsOf(first), kindsOf(second));
+        noteUse(insn, field.owner + '.' + field.name, kindsOf(second));
       }
       return as(super.binaryOperation(insn, first, second), kindsOf(first));
     }
@@ -462,24 +444,20 @@ final class DoubleFlow {
     public BasicValue ternaryOperation(
         AbstractInsnNode insn, BasicValue array, BasicValue index, BasicValue value)
         throws AnalyzerException {
-      int before = sharedStores;
       store(array, kindsOf(array), kindsOf(value));
-      noteUse(insn, "[]", before);
+      targets &= SHARED;
+      noteUse(insn, "[]", (kindsOf(array) & SHARED) == 0 ? 0 : kindsOf(value));
       return super.ternaryOperation(insn, array, index, value);
     }
 
-    /** Returns true if the stored value may be a double. */
-    private boolean store(BasicValue target, int targetKinds, int stored) {
-      if ((stored & MOCKED) == 0) {
-        return false;
+    private void store(@Nullable BasicValue target, int targetKinds, int stored) {
+      if ((stored & MOCKED) != 0) {
+        targets |= (targetKinds & SHARED) == 0 ? FRESH : SHARED;
+        hold(target, MOCKED);
       }
-      effect.stores = true;
-      sharedStores += (targetKinds & SHARED) == 0 ? 0 : 1;
-      hold(target, MOCKED);
-      return true;
     }
 
-    private void hold(BasicValue target, int kinds) {
+    private void hold(@Nullable BasicValue target, int kinds) {
       if (target instanceof Ref ref && ref.source instanceof TypeInsnNode) {
         int known = contents.getOrDefault(ref.source, 0);
         learned |= (kinds & ~known) != 0;
@@ -487,21 +465,13 @@ final class DoubleFlow {
       }
     }
 
-    /** Notes an instruction that was interpreted, given the count of shared stores before it. */
-    private void noteUse(AbstractInsnNode insn, String way, int storesBefore) {
-      if (!inTest) {
-        return;
+    /** Ends an instruction, given the kinds of what it has stored or passed on. */
+    private void noteUse(AbstractInsnNode insn, String way, int passed) {
+      if (inTest && (targets != 0 || (passed != 0 && (passed & MOCKED) == 0))) {
+        uses.add(new Use(insn, way, lineOf(insn), targets, inTestMethod));
       }
-      uses.computeIfAbsent(way, key -> new HashSet<>()).add(insn);
-      if (sharedStores > storesBefore) {
-        int next = insn.getNext() == null ? Opcodes.NOP : insn.getNext().getOpcode();
-        boolean keepsResult =
-            insn instanceof MethodInsnNode
-                && (next == Opcodes.ASTORE
-                    || next == Opcodes.PUTFIELD
-                    || next == Opcodes.CHECKCAST);
-        swaps.add(new Swap(insn, way, lineOf(insn), inTestMethod, keepsResult));
-      }
+      effect.targets |= targets;
+      targets = 0;
     }
 
     private String lineOf(AbstractInsnNode insn) {
@@ -511,15 +481,6 @@ final class DoubleFlow {
         }
       }
       return type.name.replace('/', '.') + '.' + call.method.name;
-    }
-
-    private void note(AbstractInsnNode insn, String way, boolean installsDouble) {
-      if (inTest && installsDouble) {
-        installs.add(new Swap(insn, way, lineOf(insn), inTestMethod, false));
-        seenWithDouble.add(insn);
-      } else if (inTest && !seenWithDouble.contains(insn)) {
-        others.add(way);
-      }
     }
 
     @Override
@@ -533,9 +494,9 @@ final class DoubleFlow {
       BasicValue plain = super.naryOperation(insn, values);
       List<Integer> kinds = values.stream().map(this::kindsOf).toList();
       if (insn instanceof MethodInsnNode method) {
-        int before = sharedStores;
         int result = invoke(method, values, kinds, plain != null && plain.isReference());
-        noteUse(insn, wayOf(method.owner + '.' + method.name + method.desc, values), before);
+        int passed = union(kinds, insn.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1);
+        noteUse(insn, wayOf(method.owner + '.' + method.name + method.desc, values), passed);
         return as(plain, result);
       } else if (insn instanceof InvokeDynamicInsnNode lambda
           && lambda.bsmArgs.length > 1
@@ -549,9 +510,8 @@ final class DoubleFlow {
             arguments.add(hasMocks ? SHARED | MOCKED : SHARED);
           }
           if (body.getTag() != Opcodes.H_NEWINVOKESPECIAL) {
-            int before = sharedStores;
             follow(body.getOwner(), body.getName(), body.getDesc(), arguments, resultDepth);
-            noteUse(insn, body.getOwner() + '.' + body.getName() + body.getDesc(), before);
+            noteUse(insn, body.getOwner() + '.' + body.getName() + body.getDesc(), 0);
           }
         }
         return as(plain, FRESH | (inTest ? MOCKED : union(kinds, 0) & MOCKED));
@@ -577,7 +537,7 @@ final class DoubleFlow {
                 ? SHARED
                 : kinds.get(first);
         int stored = union(kinds, Math.min(first + 1, kinds.size() - 1));
-        note(method, wayOf(name, values), store(values.get(first), target, stored));
+        store(values.get(first), target, stored);
         return SHARED;
       } else if (method.owner.startsWith("io/mockk/")
           || (isLibrary(method.owner) && MOCK_FACTORIES.matcher(method.name).matches())) {
@@ -585,12 +545,10 @@ final class DoubleFlow {
         hasMocks = true;
         return FRESH | MOCKED;
       } else if (method.name.equals("<init>")) {
-        boolean wrapsShared =
-            (unionOfMutable(method, kinds) & SHARED) != 0 && !isLibrary(method.owner);
-        hold(values.get(0), (passed & MOCKED) | (wrapsShared ? AROUND_SHARED : 0));
+        hold(values.get(0), passed & MOCKED);
       }
       int usual =
-          isStatic ? (isLibrary(method.owner) ? FRESH | passed : SHARED) : partOf(kinds.get(0));
+          isStatic ? (isLibrary(method.owner) ? FRESH | passed : SHARED) : (kinds.get(0) & ~MOCKED);
       if (method.owner.startsWith(COROUTINES)) {
         return values.stream().map(this::resultOfBlock).reduce(usual & ~MOCKED, (a, b) -> a | b);
       } else if (name.matches(".*(ThreadLocal|ContextHolder)\\.\\w+")) {
@@ -600,6 +558,7 @@ final class DoubleFlow {
             && JDK_STORES.matcher(method.name).matches()
             && !kinds.isEmpty()) {
           store(values.get(0), isStatic ? SHARED : kinds.get(0), passed);
+          targets &= SHARED; // The twins share no collection that a test has created.
         }
         return usual;
       }
@@ -614,15 +573,10 @@ final class DoubleFlow {
                 kinds,
                 isCertain ? resultDepth : resultDepth + 1);
       }
-      boolean stores = passesDouble && callee != null && callee.stores;
-      if (callee == null && passesDouble && UNKNOWN_STORES.matcher(method.name).matches()) {
-        stores = store(values.get(0), isStatic ? SHARED : kinds.get(0), passed);
-      }
-      if (!method.name.equals("<init>")) {
-        effect.stores |= stores;
-        if (stores || (!passesDouble && !isStatic && (kinds.get(0) & FRESH) != 0)) {
-          note(method, wayOf(name + method.desc, values), stores && !isStatic && isSetter(method));
-        }
+      if (callee == null && UNKNOWN_STORES.matcher(method.name).matches() && passesDouble) {
+        store(values.get(0), isStatic ? SHARED : kinds.get(0), passed);
+      } else if (method.name.equals("<init>")) {
+        targets &= SHARED; // Two new objects do not replace each other's parts.
       }
       return callee == null ? resultOfUnread(method, kinds, usual) : callee.result;
     }
@@ -633,9 +587,7 @@ final class DoubleFlow {
           method.getOpcode() != Opcodes.INVOKESTATIC
               && method.desc.endsWith(")L" + method.owner + ';');
       if (FACTORIES.matcher(method.name).matches() && !method.name.contains("If")) {
-        // A factory that gets only new objects builds its product around those.
-        int parts = unionOfMutable(method, kinds) & ~MOCKED;
-        return FRESH | (parts == FRESH ? 0 : AROUND_SHARED) | (usual & MOCKED);
+        return FRESH | (usual & MOCKED);
       }
       return (isFluent && method.owner.endsWith("Builder")) ? kinds.get(0) : usual;
     }
@@ -649,10 +601,6 @@ final class DoubleFlow {
         return body == null ? 0 : body.result;
       }
       return 0;
-    }
-
-    private boolean isSetter(MethodInsnNode method) {
-      return UNKNOWN_STORES.matcher(method.name).matches();
     }
 
     /** The names among the arguments distinguish the fields that one reflective method sets. */
@@ -674,27 +622,17 @@ final class DoubleFlow {
           next = classOf(next).superName) {
         MethodNode method = Instructions.methodOf(classOf(next), name, descriptor);
         if (method != null) {
-          return method.instructions.size() == 0
-              ? null
-              : interpret(classOf(next), new Call(method, kinds), depth + 1, nextResultDepth);
+          if (method.instructions.size() == 0) {
+            return null;
+          }
+          Effect callee =
+              interpret(classOf(next), new Call(method, kinds), depth + 1, nextResultDepth);
+          targets |= callee.targets;
+          return callee;
         }
       }
       return null;
     }
-  }
-
-  /**
-   * Returns the kinds of a call's arguments, without its receiver and those that hold no double.
-   */
-  private static int unionOfMutable(MethodInsnNode method, List<Integer> kinds) {
-    Type[] types = Type.getArgumentTypes(method.desc);
-    int union = 0;
-    for (int i = 0; i < types.length; i++) {
-      if (!CONSTANT_TYPES.matcher(types[i].getDescriptor()).matches()) {
-        union |= kinds.get(kinds.size() - types.length + i);
-      }
-    }
-    return union;
   }
 
   private static int union(List<Integer> kinds, int from) {

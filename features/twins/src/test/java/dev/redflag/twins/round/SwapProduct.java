@@ -23,12 +23,6 @@ final class SwapProduct {
     }
   }
 
-  record Admin(SwapProduct shop) {
-    void swap(Mailer mailer) {
-      shop.setMailer(mailer);
-    }
-  }
-
   interface PlugIn {
     Builder create();
 
@@ -109,6 +103,11 @@ final class SwapProduct {
     Mailer previous = standard;
     standard = next;
     return previous;
+  }
+
+  static AutoCloseable override(Mailer next) {
+    Mailer previous = exchange(next);
+    return () -> exchange(previous);
   }
 
   static void provide(Object service) {

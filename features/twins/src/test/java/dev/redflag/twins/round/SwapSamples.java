@@ -1,5 +1,6 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.twins.round.SwapProduct.Builder;
 import dev.redflag.twins.round.SwapProduct.Configurable;
 import dev.redflag.twins.round.SwapProduct.Mailer;
 import dev.redflag.twins.round.SwapProduct.Retrying;
@@ -103,6 +104,27 @@ final class SwapSamples {
     bean.orderWith(saved);
   }
 
+  void restoredByClosing() throws Exception {
+    AutoCloseable scope = SwapProduct.override(mock);
+    bean.order();
+    scope.close();
+  }
+
+  void swappedTwice() {
+    bean.setMailer(mock);
+    bean.setMailer(new Silent());
+  }
+
+  void resetToNull() {
+    SwapProduct.standard = mock;
+    SwapProduct.standard = null;
+  }
+
+  void keepsAnotherResult() {
+    Builder kept = SwapProduct.currentBuilder().mailer(mock);
+    kept.mailer.send();
+  }
+
   void restoredByHelper() {
     install(mock);
     bean.order();
@@ -178,10 +200,6 @@ final class SwapSamples {
 
   void methodReference() {
     Optional.ofNullable(newMock()).ifPresent(bean::setMailer);
-  }
-
-  void throughNewObject() {
-    new SwapProduct.Admin(bean).swap(mock);
   }
 
   void delegateOfTest() {

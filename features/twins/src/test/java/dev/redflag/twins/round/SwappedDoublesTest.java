@@ -21,20 +21,26 @@ class SwappedDoublesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "restoredInOwnObject",
-        "delegateOfTest",
-        "savedAndRestored",
-        "exchangedAndKept",
-        "restoredByHelper"
-      })
+      strings = {"restoredByClosing", "savedAndRestored", "exchangedAndKept", "restoredByHelper"})
   void aSwapThatTheTestUndoesIsNamedWithItsLine(String test) {
     assertThat(swapsOf(SwapSamples.class, test).undone()).matches("SwapSamples\\.java:\\d+");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"staticStore", "setterOfBean", "lambdaAsFake", "reflection", "locator"})
-  void aSwapThatStaysMisleadsNoLaterTest(String test) {
+  @ValueSource(
+      strings = {
+        "staticStore",
+        "setterOfBean",
+        "lambdaAsFake",
+        "reflection",
+        "locator",
+        "restoredInOwnObject",
+        "delegateOfTest",
+        "swappedTwice",
+        "resetToNull",
+        "keepsAnotherResult"
+      })
+  void aSwapThatRestoresNoEarlierObjectMisleadsNoLaterTest(String test) {
     assertThat(swapsOf(SwapSamples.class, test).undone()).isNull();
   }
 
@@ -65,7 +71,6 @@ class SwappedDoublesTest {
         "throughInterface",
         "restoredInOwnObject",
         "methodReference",
-        "throughNewObject",
         "delegateOfTest",
         "builderThatMayBeShared",
         "builderThatMayBeCached",
