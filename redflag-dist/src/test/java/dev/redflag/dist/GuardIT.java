@@ -272,6 +272,68 @@ class GuardIT {
     assertThat(project.run("deep", "rows=false").passed()).contains("Twins finished 4 of 4 tests.");
   }
 
+  @Test
+  void aStepAloneMayCreateADatabaseAndInitializeAClass() throws IOException {
+    for (String step : List.of("rows=true", "twins=true")) {
+      SmallProject project = new SmallProject(tool, JUPITER);
+      project.main(
+          """
+        import java.sql.*;
+        public class Uploads {
+          static {
+            try { Files.createDirectory(Path.of("uploads")); new ProcessBuilder("sh", "-c", "echo ran >> hooks.log").start().waitFor(); }
+            catch (Exception e) { throw new IllegalStateException(e); }
+          }
+          static final String URL = "jdbc:h2:./fresh/db;DB_CLOSE_DELAY=-1;INIT=create table if not exists seen as select 0 n";
+          public static synchronized void count() throws SQLException {
+            try (Connection c = DriverManager.getConnection(URL); Statement s = c.createStatement()) {
+              s.executeQuery("select n from seen").next(); s.executeUpdate("update seen set n = n + 1");
+            }
+          }
+        }
+        """);
+      project.test(
+          "class UploadsTest { @Test void counts() throws Exception { Uploads.count(); } }");
+
+      assertThat(project.run("check", step).passed()).doesNotContain("allowedPaths", "never ran");
+      assertThat(project.sample.read("hooks.log").lines()).hasSize(1);
+    }
+  }
+
+  @Test
+  void aRehearsalThatMeetsAClassInitializerFailsNoTest() throws IOException {
+    SmallProject project = new SmallProject(tool, JUPITER);
+    createOrders(project);
+    project.database("create table account (paid int); insert into account values (0)");
+    project.sample.write("ledger.csv", "");
+    project.main(
+        """
+      import java.sql.*;
+      public class Shop {
+        static class Store { static final Connection DB; static { try { DB = DriverManager.getConnection("jdbc:h2:./data/dev"); } catch (SQLException e) { throw new IllegalStateException(e); } } }
+        static class Ledger { static final Writer OUT; static { try { OUT = new FileWriter("ledger.csv", true); } catch (IOException e) { throw new UncheckedIOException(e); } } }
+        public void books() { Db.run("update account set paid = 1 + 0 * " + Db.run("select paid from account")); }
+        public void notes() throws IOException { Ledger.OUT.append("pay\\n").flush(); books(); }
+        public void stores() throws SQLException { Store.DB.createStatement().executeQuery("select * from orders"); Store.DB.createStatement().execute("insert into orders values (4)"); }
+      }
+      """);
+    project.test(
+        """
+      @TestMethodOrder(MethodOrderer.MethodName.class) class ShopTest {
+        @Test void a() { Db.run("select 1"); new Shop().books(); }
+        @Test void b() throws Exception { new Shop().notes(); }
+        @Test void c() { Assertions.assertNotNull(Shop.Ledger.OUT); }
+        @Test void d() throws Exception { new Shop().stores(); }
+      }
+      """);
+
+    assertThat(project.run("check", "rows=true").passed())
+        .contains(
+            "never ran 1 test in full", "refused an effect of a class initializer", "dev.mv.db");
+    assertThat(project.sample.read("ledger.csv")).isEmpty();
+    assertThat(countOrders(project)).isEqualTo(4);
+  }
+
   private static final String ORDERS =
       """
       public class Orders {

@@ -1,8 +1,8 @@
 package dev.redflag.gradle;
 
 import dev.redflag.agent.guard.BuildRecord;
-import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.BuildLayout;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.BuildScan;

@@ -1,12 +1,12 @@
 package dev.redflag.build;
 
 import dev.redflag.agent.guard.BuildRecord;
-import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;

@@ -1,12 +1,12 @@
 package dev.redflag.deep;
 
 import dev.redflag.agent.guard.BuildRecord;
-import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.file.Directories;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;

@@ -254,7 +254,7 @@ final class Rehearser implements RowEvents, Rehearsing {
         } finally {
           Hidden.run(guarded::close);
         }
-        Hidden.run(() -> record(chosen, result.after(guarded.refused())));
+        Hidden.run(() -> record(chosen, result.after(guarded.refused()), guarded));
       }
     } catch (RuntimeException | Error e) {
       Faults.caught("the rehearsal of ", chosen.call.name(), e);
@@ -263,8 +263,15 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
   }
 
-  private void record(Chosen chosen, RehearsedCall.Result result) {
+  private void record(Chosen chosen, RehearsedCall.Result result, Guard.Repetition guarded) {
     String method = chosen.call.name();
+    Effect open = setting.rounds().guard().openStore();
+    if (open != null) {
+      setting.rounds().guard().leaveOut(chosen.test.name(), open);
+    }
+    if (guarded.hasStoppedInitializer()) {
+      aftereffects.onStoppedInitializer(method);
+    }
     attempts.add(method, chosen.site, chosen.call.variant(), result.extent());
     aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
     switch (result.extent()) {

@@ -2,7 +2,6 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.guard.BuildRecord;
 import dev.redflag.agent.guard.Guard;
-import dev.redflag.agent.guard.OpenPorts;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ClassArchiveFlags;
@@ -10,6 +9,7 @@ import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;

@@ -1,6 +1,7 @@
 package dev.redflag.agent.guard;
 
 import com.google.gson.Gson;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.finding.Printable;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

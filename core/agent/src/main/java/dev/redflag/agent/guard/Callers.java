@@ -3,6 +3,8 @@ package dev.redflag.agent.guard;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Prefixes;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes the tools whose own effects do not count, by the nearest frame outside the JDK. */
@@ -51,10 +53,26 @@ final class Callers {
     return false;
   }
 
-  /** Returns true if the current thread is in a JDBC driver. */
+  /** Returns true if the current thread is in a JDBC driver. Rehearsals have such classes too. */
   static boolean includeDriver() {
+    return include(
+        "java\\.sql\\..*|(?!dev\\.redflag\\.).*\\.jdbc\\d*\\..*(Driver|Connection|Statement|ResultSet).*#.*");
+  }
+
+  /** Returns true if the current thread initializes a class, which a JVM does only once. */
+  static boolean includeInitializer() {
+    return include(".*#<clinit>");
+  }
+
+  /** Returns true if the current thread opens a database, provided that it is in a driver. */
+  static boolean includeConnect() {
+    return include(".*#(connect|getConnection)");
+  }
+
+  private static boolean include(String method) {
+    Predicate<String> matches = Pattern.compile(method).asMatchPredicate();
     return Stream.of(new Throwable().getStackTrace())
-        .anyMatch(frame -> frame.getClassName().matches("java\\.sql\\..*|.*\\.jdbc\\d*\\..*"));
+        .anyMatch(frame -> matches.test(frame.getClassName() + '#' + frame.getMethodName()));
   }
 
   /** Testcontainers asks Docker only for containers of its own. */

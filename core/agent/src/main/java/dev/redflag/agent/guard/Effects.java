@@ -1,6 +1,7 @@
 package dev.redflag.agent.guard;
 
 import dev.redflag.agent.options.Options;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.instrument.output.FilePatch;
 import java.io.File;
 import java.io.IOException;
@@ -18,7 +19,7 @@ final class Effects {
   private final UserFiles files;
   private final OpenPorts before;
 
-  Effects(BuildRecord record, Options options) {
+  Effects(BuildRecord record, Options options, boolean isFirstRun) {
     this.before = record.ports();
     this.servers = new Servers(before, options.twins().allowedHosts());
     this.files =
@@ -26,11 +27,12 @@ final class Effects {
             record,
             Path.of(""),
             options.reporting().layout().outputs(),
-            options.twins().allowedPaths());
+            options.twins().allowedPaths(),
+            isFirstRun);
   }
 
   /** Returns the effect of a connection or a process, or null if it is allowed. */
-  @Nullable Effect ofOutput(String protocol, Object target, int port) {
+  @Nullable Effect ofOutput(String protocol, Object target, int port) throws IOException {
     Effect effect = null;
     if (target instanceof ProcessBuilder builder && !builder.command().isEmpty()) {
       effect = new Effect(Effect.Kind.PROCESS, new File(builder.command().get(0)).getName());

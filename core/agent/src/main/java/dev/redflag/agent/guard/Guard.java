@@ -7,6 +7,7 @@ import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.output.EffectPatches;
 import dev.redflag.runtime.hook.OutputListener;
@@ -47,6 +48,7 @@ public final class Guard implements TestObserver, OutputListener {
     private final String test;
     private final boolean replacesTest;
     private @Nullable Effect firstRefused;
+    private volatile boolean hasStoppedInitializer;
 
     private Repetition(String test, boolean replacesTest) {
       this.test = test;
@@ -58,6 +60,11 @@ public final class Guard implements TestObserver, OutputListener {
       synchronized (Guard.this) {
         return firstRefused;
       }
+    }
+
+    /** Returns true if a class may be unusable, because its initializer was refused an effect. */
+    public boolean hasStoppedInitializer() {
+      return hasStoppedInitializer;
     }
 
     @Override
@@ -139,6 +146,10 @@ public final class Guard implements TestObserver, OutputListener {
         && !options.explore().worker();
   }
 
+  private boolean isFirstRun() {
+    return !isRepeatingJvm && !options.explore().worker();
+  }
+
   /** Returns true if this JVM's tests are watched. */
   public boolean isWatching() {
     return isWatching;
@@ -147,7 +158,7 @@ public final class Guard implements TestObserver, OutputListener {
   /** Adds the hooks. They follow the detector's, which then sees classes as in any other run. */
   public void start(Instrumentation instrumentation) {
     if (isWatching) {
-      effects = new Effects(record, options);
+      effects = new Effects(record, options, isFirstRun());
       JvmHook.watchOutput(this);
       EffectPatches.install(instrumentation);
       JvmEnd.beforeReport(this::addNotices);
@@ -273,7 +284,10 @@ public final class Guard implements TestObserver, OutputListener {
     boolean isRepeated = true;
     Effect refused;
     try {
-      isRepeated = isRepeated(t.history.work);
+      // A database that an initializer opens belongs to the ordinary run, and ends the rehearsal.
+      isRepeated =
+          isRepeated(t.history.work)
+              && !(isRehearsing() && Callers.includeInitializer() && Callers.includeDriver());
       Effect effect = call.effect(isRepeated || followsRepetition(t.history.work));
       refused = (effect == null || tryAllow(t.history.work, effect, isRepeated)) ? null : effect;
     } catch (IOException | RuntimeException | LinkageError e) {
@@ -294,6 +308,11 @@ public final class Guard implements TestObserver, OutputListener {
     return isRepeatingJvm || repetitions.includes(work);
   }
 
+  /** Returns true during a repetition after which its test goes on. */
+  private synchronized boolean isRehearsing() {
+    return !isRepeatingJvm && open.stream().anyMatch(each -> !each.replacesTest);
+  }
+
   /** Returns true if a thread may be passing on what a repetition has left, as a tear-down may. */
   private synchronized boolean followsRepetition(@Nullable Work work) {
     return causes.of(work).stream().anyMatch(repetitions::precede);
@@ -307,7 +326,8 @@ public final class Guard implements TestObserver, OutputListener {
         isRepeated
             || (followsRepetition(work)
                 && charged.values().stream().noneMatch(earlier -> earlier.contains(effect)));
-    if (!isRefused) {
+    boolean isInitializing = isRefused && Callers.includeInitializer();
+    if (!isRefused || (isInitializing && isFirstRun() && effect.kind() == Effect.Kind.PROCESS)) {
       names.forEach(name -> charge(name, effect));
       if (database == null && effect.isConnection() && Callers.includeDriver()) {
         database = effect;
@@ -319,8 +339,11 @@ public final class Guard implements TestObserver, OutputListener {
     }
     for (Repetition repetition : open) {
       repetition.firstRefused = repetition.firstRefused == null ? effect : repetition.firstRefused;
+      if (isInitializing) {
+        repetition.hasStoppedInitializer = true;
+      }
     }
-    boolean goesOn = !isRepeatingJvm && open.stream().anyMatch(each -> !each.replacesTest);
+    boolean goesOn = isRehearsing() && !isInitializing;
     for (String name : names) {
       listener.accept(name, effect);
       consent.add(name, effect);

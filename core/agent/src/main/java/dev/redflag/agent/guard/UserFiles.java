@@ -23,7 +23,13 @@ final class UserFiles {
   private static final Pattern COMPANION =
       Pattern.compile(".*[.-](db|journal|wal|shm|lck|log|tmp|new|old|backup|tempFile|newFile)");
 
+  /** Other files in {@code /dev} and {@code /proc} control devices or the system. */
+  private static final List<String> SCRATCH =
+      List.of(
+          "/tmp", "/proc/self", "/dev/shm", "/dev/null", "/dev/tty", "/dev/stdout", "/dev/stderr");
+
   private final BuildRecord record;
+  private final boolean isFirstRun;
   private final Path workingDirectory;
   private final List<Path> allowed;
   private final List<Path> builds = new ArrayList<>();
@@ -31,21 +37,28 @@ final class UserFiles {
   private final Set<Path> old = ConcurrentHashMap.newKeySet();
   private final Set<Path> created = ConcurrentHashMap.newKeySet();
 
+  /** Creates the rule. In the first run, no other JVM of the build has run the same tests. */
   UserFiles(
       BuildRecord record,
       Path workingDirectory,
       List<BuildLayout.Output> outputs,
-      List<Path> allowed) {
+      List<Path> allowed,
+      boolean isFirstRun) {
     this.record = record;
+    this.isFirstRun = isFirstRun;
     this.workingDirectory = FileChange.real(workingDirectory);
     this.allowed = allowed.stream().map(FileChange::real).toList();
     record.subjectsOf(BuildRecord.Fact.OLD).forEach(file -> old.add(Path.of(file)));
     record.subjectsOf(BuildRecord.Fact.CREATED).forEach(file -> created.add(Path.of(file)));
-    outputs.forEach(output -> builds.add(FileChange.real(output.path())));
-    for (String directory :
-        List.of(System.getProperty("java.io.tmpdir"), "/tmp", "/dev", "/proc")) {
-      temporary.add(FileChange.real(Path.of(directory)));
+    for (BuildLayout.Output output : outputs) {
+      Path path = FileChange.real(output.path());
+      if (output.module() != null) { // The user may name any directory as the project's code.
+        boolean isInMavens = path.endsWith("test-classes") && !hasSibling(path, "pom.xml");
+        builds.add(isInMavens ? Objects.requireNonNull(path.getParent()) : path);
+      }
     }
+    temporary.add(FileChange.real(Path.of(System.getProperty("java.io.tmpdir"))));
+    SCRATCH.forEach(name -> temporary.add(FileChange.real(Path.of(name))));
   }
 
   /**
@@ -73,11 +86,8 @@ final class UserFiles {
 
   private @Nullable Effect effectOf(FileChange.Kind kind, Path path, boolean isRepeated)
       throws IOException {
-    if (!isUsers(path)) {
-      return null;
-    }
-    boolean exists = exists(path);
-    if (kind == (exists ? FileChange.Kind.CREATE : FileChange.Kind.ALTER)) {
+    boolean exists = exists(path); // Another thread notes a file before it creates it.
+    if (!isUsers(path) || kind == (exists ? FileChange.Kind.CREATE : FileChange.Kind.ALTER)) {
       return null;
     } else if (exists || isBelow(path, old)) {
       if (!isRepeated && !Files.isDirectory(path)) {
@@ -86,13 +96,32 @@ final class UserFiles {
       return effectOn(path);
     } else if (!exists(path.resolveSibling("."))) {
       return null; // The call fails, as the first attempt of mkdirs does.
-    } else if (!isRepeated || isCompanion(path)) {
+    } else if (!isRepeated || isCompanion(path) || (isFirstRun && isCreatedOnce(path))) {
       created.add(path);
       record.add(BuildRecord.Fact.CREATED, path.toString());
       return null;
     }
     Path parent = Objects.requireNonNull(path.getParent());
-    return effectOn(parent.equals(workingDirectory) ? path : parent);
+    Path named = parent.equals(workingDirectory) ? path : parent;
+    boolean mayBeOfDatabase = COMPANION.matcher(path.toString()).matches();
+    return effectOn(mayBeOfDatabase ? namesakesOf(path).sorted().findFirst().orElse(named) : named);
+  }
+
+  /** An ordinary run would also initialize a class, or create a database, exactly once. */
+  private static boolean isCreatedOnce(Path path) {
+    return Callers.includeDriver()
+        ? (Callers.includeConnect()
+            && wholeOf(path).equals(path)
+            && namesakesOf(path).findAny().isEmpty())
+        : Callers.includeInitializer();
+  }
+
+  /** Returns the existing files beside a file that have the same first name. */
+  private static Stream<Path> namesakesOf(Path path) {
+    return Stream.ofNullable(path.toFile().getParentFile().list())
+        .flatMap(Stream::of)
+        .map(path::resolveSibling)
+        .filter(file -> stemOf(file).equals(stemOf(path)));
   }
 
   private void noteOld(Path path) throws IOException {
@@ -112,15 +141,17 @@ final class UserFiles {
     return file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("(?<=.)\\..*", ""));
   }
 
-  /** A database of Derby is a whole directory. */
   private static Effect effectOn(Path path) {
-    Path whole =
-        ancestorsOf(path)
-            .filter(directory -> directory.resolve("service.properties").toFile().isFile())
-            .filter(directory -> directory.resolve("seg0").toFile().isDirectory())
-            .findFirst()
-            .orElse(path);
-    return new Effect(Effect.Kind.FILE, whole.toString());
+    return new Effect(Effect.Kind.FILE, wholeOf(path).toString());
+  }
+
+  /** A database of Derby is a whole directory. */
+  private static Path wholeOf(Path path) {
+    return ancestorsOf(path)
+        .filter(directory -> directory.resolve("service.properties").toFile().isFile())
+        .filter(directory -> directory.resolve("seg0").toFile().isDirectory())
+        .findFirst()
+        .orElse(path);
   }
 
   /** Returns true unless the build has created a file, or the user has named it. */

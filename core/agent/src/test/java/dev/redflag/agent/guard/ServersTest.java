@@ -1,10 +1,13 @@
 package dev.redflag.agent.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.redflag.analysis.file.OpenPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +38,23 @@ class ServersTest {
   }
 
   @Test
+  void aNewServerMayAnnounceTheMachinesAddress() throws IOException {
+    InetAddress own = null;
+    for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
+      own = device.isLoopback() ? own : device.inetAddresses().findFirst().orElse(own);
+    }
+    assumeTrue(own != null && !OpenPorts.now().equals(OpenPorts.UNKNOWN), "no network device");
+    InetSocketAddress announced;
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      announced = new InetSocketAddress(own, server.getLocalPort());
+      Servers servers = new Servers(new OpenPorts(Set.of()), List.of());
+      assertThat(servers.effectOf("tcp", announced)).isNull();
+      assertThat(servers.effectOf("tcp", other(server.getLocalPort()))).isNotNull();
+      assertThat(new Servers(OpenPorts.now(), List.of()).effectOf("tcp", announced)).isNotNull();
+    }
+  }
+
+  @Test
   void aPortNarrowsTheHostBeforeIt() throws IOException {
     Servers servers = new Servers(BEFORE, List.of("localhost", "5432", "*.test"));
     assertThat(servers.effectOf("tcp", loopback(5432))).isNull();
@@ -43,7 +63,7 @@ class ServersTest {
   }
 
   @Test
-  void withoutAListEveryPortCountsAsOpen() {
+  void withoutAListEveryPortCountsAsOpen() throws IOException {
     Servers servers = new Servers(OpenPorts.ofNetstat("netstat: not found"), List.of());
     assertThat(servers.effectOf("tcp", loopback(8080))).isNotNull();
   }
@@ -56,7 +76,7 @@ class ServersTest {
   }
 
   @Test
-  void theListsOfMacOsAndWindowsAreRead() {
+  void theListsOfMacOsAndWindowsAreRead() throws IOException {
     String output =
         """
         tcp4       0      0  127.0.0.1.5432         *.*                    LISTEN

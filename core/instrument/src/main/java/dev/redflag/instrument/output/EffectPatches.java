@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class EffectPatches implements ClassFileTransformer {
   private EffectPatches() {}
 
-  /** EffectPatches the JDK now, because the JVM shows no transformer what another one loads. */
+  /** Patches the JDK now, because the JVM shows no transformer what another one loads. */
   public static void install(Instrumentation instrumentation) {
     List<String> names = new ArrayList<>(OutputPatch.jdkClasses());
     names.addAll(FilePatch.jdkClasses());

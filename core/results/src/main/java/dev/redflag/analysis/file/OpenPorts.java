@@ -1,5 +1,6 @@
-package dev.redflag.agent.guard;
+package dev.redflag.analysis.file;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The ports of this machine on which something was listening at one moment.
@@ -18,12 +20,13 @@ import java.util.regex.Pattern;
  * @param names each port with its protocol, as in {@code tcp/5432}, and the file of each Unix
  *     domain socket; or only {@code all}
  */
+@NullMarked
 public record OpenPorts(Set<String> names) {
   private static final String ALL = "all";
   private static final String SOCKET = "unix:";
 
   /** Stands for a list that could not be read, so that every port counts as open. */
-  static final OpenPorts UNKNOWN = new OpenPorts(Set.of(ALL));
+  public static final OpenPorts UNKNOWN = new OpenPorts(Set.of(ALL));
 
   /** The local port and the state in a table of Linux. */
   private static final Pattern KERNEL_ROW =
@@ -59,10 +62,10 @@ public record OpenPorts(Set<String> names) {
     return new OpenPorts(names);
   }
 
-  private static void addSocket(String line, Set<String> names) {
+  private static void addSocket(String line, Set<String> names) throws IOException {
     int start = line.indexOf(" /");
     if (start >= 0) {
-      names.add(SOCKET + FileChange.targetOf(line.substring(start + 1).strip()));
+      names.add(SOCKET + new File(line.substring(start + 1).strip()).getCanonicalPath());
     }
   }
 
@@ -74,7 +77,7 @@ public record OpenPorts(Set<String> names) {
   }
 
   /** Reads the output of {@code netstat -an}. Output without any port may be an error message. */
-  static OpenPorts ofNetstat(String output) {
+  public static OpenPorts ofNetstat(String output) throws IOException {
     Set<String> names = new TreeSet<>();
     for (String line : output.lines().toList()) {
       addSocket(line, names);
@@ -86,11 +89,13 @@ public record OpenPorts(Set<String> names) {
     return names.isEmpty() ? UNKNOWN : new OpenPorts(names);
   }
 
-  boolean contains(String protocol, int port) {
+  /** Returns true if a port was open, given {@code tcp} or {@code udp}. */
+  public boolean contains(String protocol, int port) {
     return names.contains(ALL) || names.contains(protocol + '/' + port);
   }
 
-  boolean containsSocket(Path file) {
+  /** Returns true if a Unix domain socket was open, given its real path. */
+  public boolean containsSocket(Path file) {
     return names.contains(ALL) || names.contains(SOCKET + file);
   }
 }
