@@ -1,6 +1,5 @@
 package dev.redflag.twins.round;
 
-import dev.redflag.twins.round.SwapProduct.Builder;
 import dev.redflag.twins.round.SwapProduct.Configurable;
 import dev.redflag.twins.round.SwapProduct.Mailer;
 import dev.redflag.twins.round.SwapProduct.Retrying;
@@ -121,7 +120,7 @@ final class SwapSamples {
   }
 
   void keepsAnotherResult() {
-    Builder kept = SwapProduct.currentBuilder().mailer(mock);
+    SwapProduct.Builder kept = SwapProduct.currentBuilder().mailer(mock);
     kept.mailer.send();
   }
 
