@@ -114,6 +114,35 @@ class RehearsalFaultsIT {
   }
 
   @Test
+  void eachCallDrawsItsOwnKeyForANewEntity() throws IOException {
+    project.database(
+        "create table member (id varchar(36) primary key, name varchar(9)); create table guest (id varchar(36) primary key, name varchar(9) unique); create table visit (id varchar(36) primary key)");
+    project.main(
+        "public class Member { String id = UUID.randomUUID().toString(); String name = \"Ann\"; }");
+    project.main(
+        """
+        public class Members {
+          public void join(Member m) { if (Db.run("select count(*) from member where name = 'Ann'") == 0) Db.run("insert into member values ('" + m.id + "', 'Ann')"); }
+          public void invite(Member m) { if (Db.run("select count(*) from guest where name = 'Ann'") == 0) Db.run("insert into guest values ('" + m.id + "', 'Ann')"); }
+          public void visit(Member m) { if (Db.run("select count(*) from visit where id = '" + m.id + "'") == 0) Db.run("insert into visit values ('" + m.id + "')"); }
+        }
+        """);
+    project.test(
+        """
+        class MembersTest {
+          @BeforeAll static void start() { Db.run("select 1"); }
+          @Test void joins() { new Members().join(new Member()); }
+          @Test void invites() { new Members().invite(new Member()); }
+          @Test void visits() { new Members().visit(new Member()); }
+        }
+        """);
+
+    assertThat(rehearse().failed())
+        .contains("Method: com.acme.Members.join")
+        .doesNotContain("Method: com.acme.Members.invite", "Method: com.acme.Members.visit");
+  }
+
+  @Test
   void whatOnlyASetUpCallsFailsNoBuild() throws IOException {
     project.database(
         "create table version (number int); insert into version values (1); create table role (name int)");
@@ -148,11 +177,11 @@ class RehearsalFaultsIT {
       delimiter = '|',
       textBlock =
           """
-      org.apache.derby:derbynet:10.11.1.1 org.apache.derby:derbyclient:10.11.1.1 | jdbc:derby://localhost:PORT/memory:shop;create=true | var server = new org.apache.derby.drda.NetworkServerControl(java.net.InetAddress.getLoopbackAddress(), port); server.start(null); while (true) { try { server.ping(); break; } catch (Exception e) { Thread.yield(); } } | the database refused a savepoint
+      org.apache.derby:derbynet:10.11.1.1 org.apache.derby:derbyclient:10.11.1.1 | jdbc:derby://localhost:PORT/memory:shop;create=true | var server = new org.apache.derby.drda.NetworkServerControl(java.net.InetAddress.getLoopbackAddress(), port); server.start(null); while (true) { try { server.ping(); break; } catch (Exception e) { Thread.yield(); } } | Method: com.acme.Members.join
       org.hsqldb:hsqldb:2.7.4 | jdbc:hsqldb:hsql://localhost:PORT/shop | var server = new org.hsqldb.server.Server(); server.setAddress("localhost"); server.setPort(port); server.setDaemon(true); server.setDatabaseName(0, "shop"); server.setDatabasePath(0, "mem:shop"); server.start(); | Method: com.acme.Members.join
       org.hsqldb:hsqldb:2.7.4 | jdbc:h2:tcp://localhost:PORT/mem:shop;DB_CLOSE_DELAY=-1 | System.setProperty("h2.bindAddress", "localhost"); org.h2.tools.Server.createTcpServer("-tcpPort", "" + port, "-tcpDaemon", "-ifNotExists").start(); | Method: com.acme.Members.join
       """)
-  void aDatabaseServerInTheTestJvmIsRehearsedIfItNestsSavepoints(
+  void aDatabaseServerInTheTestJvmIsRehearsed(
       String artifacts, String url, String start, String result) throws IOException {
     project.depend(artifacts.split(" ", -1));
     project.main(JOIN_BY_JDBC);

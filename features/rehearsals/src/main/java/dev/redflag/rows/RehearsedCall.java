@@ -51,6 +51,7 @@ final class RehearsedCall implements Execution.Subject {
   private final RehearsedThreads.Group group;
   private final RehearsedMemory memory;
   private final boolean hasTimeLimits = !Debugger.isPresent();
+  private boolean renewsKeys;
 
   RehearsedCall(Setting setting, ServiceCall call, TestCase test) {
     this.setting = setting;
@@ -186,8 +187,21 @@ final class RehearsedCall implements Execution.Subject {
     return Hidden.get(
         () ->
             setting.threads.enlist(
-                group, memory.changes(), test, call.repetition(setting.threadLocalOwners)),
+                group,
+                memory.changes(),
+                test,
+                call.repetition(setting.threadLocalOwners, renewsKeys)),
         failed);
+  }
+
+  @Override
+  public List<String> randomKeys() {
+    return Hidden.get(call::randomKeys, List.of());
+  }
+
+  @Override
+  public void setRenewsKeys(boolean renews) {
+    renewsKeys = renews;
   }
 
   @Override

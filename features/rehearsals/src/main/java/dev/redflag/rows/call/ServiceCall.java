@@ -342,14 +342,24 @@ public final class ServiceCall {
         .forEach(session -> Reflective.call(session, "flush"));
   }
 
+  /** Returns the {@linkplain RandomKeys random keys} of the arguments. */
+  public List<String> randomKeys() {
+    return arguments.stream().filter(Objects::nonNull).flatMap(RandomKeys::of).toList();
+  }
+
   /**
    * Returns one repetition with its own arguments, for another thread to run. The hooks are off.
    *
    * @param threadLocalOwners the project's classes that may have a static thread-local variable
+   * @param renewsKeys whether the arguments get their own {@link #randomKeys}
    */
-  public Supplier<CallOutcome> repetition(Collection<String> threadLocalOwners) {
+  public Supplier<CallOutcome> repetition(
+      Collection<String> threadLocalOwners, boolean renewsKeys) {
     ArgumentCopies copies = new ArgumentCopies(roles);
     @Nullable Object[] own = arguments.stream().map(copies::of).toArray();
+    for (int i = 0; renewsKeys && i < own.length; i++) {
+      RandomKeys.renew(own[i], arguments.get(i));
+    }
     ThreadContext context = ThreadContext.capture(threadLocalOwners, holders(), copies);
     boolean isInView = entry == Entry.SPRING_MVC && spring.opensSessionInView();
     ArcRequest request = ArcRequest.ofCurrentThread();

@@ -48,6 +48,14 @@ public final class Execution {
       return null;
     }
 
+    /** Returns the random keys of the call's arguments. */
+    default List<String> randomKeys() {
+      return List.of();
+    }
+
+    /** Sets whether each later call replaces those keys with its own. */
+    default void setRenewsKeys(boolean renews) {}
+
     /** Returns the innermost stack frame of main code in the current thread. */
     String location();
 
@@ -88,6 +96,7 @@ public final class Execution {
   boolean hasReadBeforeCommit;
 
   private final Subject subject;
+  private final List<SqlCommand> refusedInserts = new ArrayList<>();
 
   private final Map<Object, SqlCommand.Answer> answers = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Boolean> lastCommit = CompletableFuture.completedFuture(true);
@@ -269,6 +278,16 @@ public final class Execution {
         && !Collections.disjoint(first.written.keySet(), second.written.keySet());
   }
 
+  /**
+   * Returns true if one call has succeeded, and the other was refused an insert with a random key
+   * that both got as an argument. Two requests would each have drawn their own.
+   */
+  boolean hasSharedRandomKey() {
+    return first.outcome.succeeded() != second.outcome.succeeded()
+        && subject.randomKeys().stream()
+            .anyMatch(key -> refusedInserts.stream().anyMatch(insert -> insert.hasString(key)));
+  }
+
   /** Returns true if the first call has read a table, before its pause if it had one. */
   boolean hasChecked(Table table) {
     return checks.stream().anyMatch(check -> check.reach().mentions(table));
@@ -406,8 +425,9 @@ public final class Execution {
   }
 
   /** Records that the database has refused a statement. */
-  void onFailure(Caller caller, Sql sql) {
-    evidence.addFailure(sql);
+  void onFailure(Caller caller, List<SqlCommand> commands) {
+    evidence.addFailure(commands.get(0).sql());
+    commands.stream().filter(command -> command.sql().inserts()).forEach(refusedInserts::add);
     refuseBesideNewRows(caller);
   }
 

@@ -189,7 +189,8 @@ final class LentDatabase {
     if (start != null) {
       rollBackTo(start);
       if (dialect == Dialect.OTHER) {
-        start = savepoints.set(); // HSQLDB has released it.
+        Savepoint next = savepoints.set(); // HSQLDB has released the first.
+        start = Savepoints.exists(next) ? next : start;
       }
     }
   }

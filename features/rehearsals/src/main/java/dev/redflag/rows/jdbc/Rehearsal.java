@@ -66,7 +66,7 @@ public final class Rehearsal {
   }
 
   private Result search() throws SQLException {
-    Execution overlap = overlap(0, false);
+    Execution overlap = firstOverlap();
     boolean succeeded = overlap.first.outcome.succeeded() || overlap.second.outcome.succeeded();
     if (overlap.written().isEmpty() || !succeeded) {
       String reason =
@@ -108,6 +108,18 @@ public final class Rehearsal {
     return (races.isEmpty() && gap != null)
         ? withoutRace(Extent.PARTIAL, gap)
         : new Result(Extent.COMPLETE, races, "", inserted);
+  }
+
+  private Execution firstOverlap() throws SQLException {
+    Execution overlap = overlap(0, false);
+    if (!overlap.hasSharedRandomKey()) {
+      return overlap;
+    }
+    subject.setRenewsKeys(true);
+    Execution renewed = overlap(0, false);
+    boolean acceptsKeys = renewed.first.outcome.succeeded() || renewed.second.outcome.succeeded();
+    subject.setRenewsKeys(acceptsKeys);
+    return acceptsKeys ? renewed : overlap;
   }
 
   private Execution overlap(int pausePoint, boolean isRepetition) throws SQLException {

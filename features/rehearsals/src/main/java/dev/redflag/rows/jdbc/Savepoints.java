@@ -15,23 +15,53 @@ import java.util.Set;
  */
 final class Savepoints {
   private final Connection connection;
-  private final boolean canRelease;
+  private final boolean isKnownDialect;
+
+  /** Stands for a savepoint that the database has refused to nest. */
+  private static final class Absent implements Savepoint {
+    @Override
+    public int getSavepointId() {
+      return 0;
+    }
+
+    @Override
+    public String getSavepointName() {
+      return "";
+    }
+  }
 
   /** The latest comes first. */
   private final Deque<Savepoint> stack = new ArrayDeque<>();
 
   private final Set<Savepoint> unused = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private boolean allowsOnlyOne;
+
   Savepoints(Connection connection, Dialect dialect) {
     this.connection = connection;
-    // HSQLDB releases a savepoint at its rollback, and Oracle and SQL Server cannot release one.
-    this.canRelease = dialect != Dialect.OTHER;
+    this.isKnownDialect = dialect != Dialect.OTHER;
   }
 
+  /**
+   * Sets a savepoint. Some drivers, such as Derby's for the network, allow only one. Each further
+   * one then does not {@linkplain #exists exist}, which matters only to a rollback.
+   */
   Savepoint set() throws SQLException {
-    Savepoint savepoint = connection.setSavepoint();
-    stack.push(savepoint);
-    return savepoint;
+    try {
+      Savepoint savepoint = connection.setSavepoint();
+      stack.push(savepoint);
+      return savepoint;
+    } catch (SQLException e) {
+      if (isKnownDialect || stack.isEmpty()) {
+        throw e;
+      }
+      allowsOnlyOne = true;
+      return new Absent();
+    }
+  }
+
+  static boolean exists(Savepoint savepoint) {
+    return !(savepoint instanceof Absent);
   }
 
   void rollBackTo(Savepoint savepoint) throws SQLException {
@@ -50,7 +80,9 @@ final class Savepoints {
     while (unused.remove(stack.peek())) {
       earliest = stack.pop();
     }
-    if (earliest != null && canRelease) {
+    // HSQLDB releases a savepoint at its rollback, and Oracle and SQL Server cannot release one.
+    // But the next rehearsal on this connection needs the only one.
+    if (earliest != null && (isKnownDialect || allowsOnlyOne)) {
       connection.releaseSavepoint(earliest);
     }
   }

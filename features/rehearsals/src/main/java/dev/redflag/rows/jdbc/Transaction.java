@@ -162,7 +162,10 @@ final class Transaction {
     try {
       return database.execute(call);
     } catch (SQLException | RuntimeException e) {
-      execution.onFailure(caller, commands.get(0).sql());
+      execution.onFailure(caller, commands);
+      if (commands.size() > 1) {
+        countWrite();
+      }
       // A part of a batch may have been written, and a duplicate key stays locked in some
       // databases.
       if (!savepoints.isEmpty() && (commands.size() > 1 || database.dialect.locksAfterError())) {
@@ -195,8 +198,7 @@ final class Transaction {
       held.addUnknown();
     }
     if (changes) {
-      database.writes++;
-      ownWrites++;
+      countWrite();
     }
     if (changes && sql.writes()) {
       written
@@ -204,6 +206,11 @@ final class Transaction {
           .add(new Caller.Write(sql.shape(), sql.kind()));
     }
     execution.onResult(this, command, reach, count, locks);
+  }
+
+  private void countWrite() {
+    database.writes++;
+    ownWrites++;
   }
 
   /** The lent connection shows each commit at once. A stricter level would act differently. */
@@ -325,7 +332,11 @@ final class Transaction {
 
   void rollBackTo(Savepoint savepoint) throws SQLException {
     execution.loan.check();
-    database.rollBackTo(savepoint);
+    if (Savepoints.exists(savepoint)) {
+      database.rollBackTo(savepoint);
+    } else if (ownWrites > 0) {
+      throw execution.loan.stop("it rolls back a write, and the database cannot nest savepoints");
+    }
     isAborted = false;
   }
 

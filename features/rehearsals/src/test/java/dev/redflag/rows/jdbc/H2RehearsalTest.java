@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.h2.api.Trigger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,10 +24,62 @@ class H2RehearsalTest extends RehearsalContract {
   private static final String H2 = "jdbc:h2:mem:rehearsals;DB_CLOSE_DELAY=-1";
 
   private String url = H2;
+  private boolean nestsSavepoints = true;
 
   @Override
   Connection connect() throws SQLException {
-    return DriverManager.getConnection(url);
+    Connection connection = DriverManager.getConnection(url);
+    return nestsSavepoints ? connection : withOneSavepoint(connection);
+  }
+
+  /** Like Derby's network driver, refuses a second savepoint, and has no rules of its own. */
+  private static Connection withOneSavepoint(Connection real) {
+    AtomicBoolean hasSavepoint = new AtomicBoolean();
+    return (Connection)
+        DriverObject.proxy(
+            Connection.class,
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("setSavepoint") && hasSavepoint.getAndSet(true)) {
+                throw new SQLException("too many savepoints", "3B002");
+              } else if (method.getName().equals("releaseSavepoint")) {
+                hasSavepoint.set(false);
+              } else if (method.getName().equals("getMetaData")) {
+                return DriverObject.proxy(
+                    DatabaseMetaData.class,
+                    (data, asked, given) ->
+                        asked.getName().equals("getDatabaseProductName")
+                            ? "Other"
+                            : asked.invoke(real.getMetaData(), given));
+              }
+              return method.invoke(real, arguments);
+            });
+  }
+
+  @Test
+  void aDriverWithOneSavepointIsRehearsedUntilACallRollsBackAWrite() throws SQLException {
+    nestsSavepoints = false;
+    try {
+      onlyRace(rehearse(RehearsalHarness::like), RowPattern.LOST_UPDATE, "club");
+      onlyRace(rehearse(c -> enrol(c, "name")), RowPattern.EXTRA_ROW, "guest");
+      assertSilent(rehearse(c -> enrol(c, "badge")));
+      Operation regret =
+          c -> {
+            like(c);
+            c.rollback();
+          };
+      assertNamed(rehearse(regret), Rehearsal.Extent.STOPPED, "cannot nest savepoints");
+      try (Connection kept = connect()) {
+        for (int rehearsal = 0; rehearsal < 2; rehearsal++) {
+          LentDatabase lent = new LentDatabase(kept, "", LentDatabase.Origin.BORROWED);
+          lent.begin();
+          lent.rollBack();
+          lent.giveBack();
+          assertThat(lent.damage()).isNull();
+        }
+      }
+    } finally {
+      nestsSavepoints = true;
+    }
   }
 
   @Test
