@@ -1,5 +1,6 @@
 package dev.redflag.maven;
 
+import dev.redflag.agent.options.Option;
 import dev.redflag.build.CommandProperties;
 import dev.redflag.deep.TestSuite;
 import dev.redflag.text.ShellWords;
@@ -71,7 +72,7 @@ final class MavenCommands {
       words.addAll(List.of("-pl", ":" + module.getArtifactId(), "-am"));
     }
     // Each version of Surefire has its own syntax for methods, so the agent selects those.
-    String classes = hasOneExecution(module, isUnit) ? String.join(",", selection.classes()) : "";
+    String classes = hasOneExecution(module, isUnit) ? namesOf(selection) : "";
     if (!classes.isEmpty()) {
       properties.putAll(
           isUnit
@@ -85,7 +86,17 @@ final class MavenCommands {
     words.addAll(CommandProperties.of("-D", properties));
     Set<String> dropped = new HashSet<>(OF_DEEP);
     dropped.addAll(properties.keySet());
+    dropped.add(Option.SINCE.property());
     return of(session, words, false, dropped);
+  }
+
+  /** Omits the packages if the agent selects the tests by their full names. */
+  private static String namesOf(TestSuite.Selection selection) {
+    boolean isExact = !selection.options().containsKey(Option.REPLAY);
+    return selection.classes().stream()
+        .map(name -> isExact ? name.substring(name.lastIndexOf('.') + 1) : name)
+        .distinct()
+        .collect(Collectors.joining(","));
   }
 
   /** Every execution would run a class that is selected by name, each with its own settings. */

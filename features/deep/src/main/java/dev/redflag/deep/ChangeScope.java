@@ -2,6 +2,7 @@ package dev.redflag.deep;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.run.Run;
@@ -69,6 +70,18 @@ final class ChangeScope {
     }
     reaching.addAll(tests);
     return tests;
+  }
+
+  /** Returns by class that the change has deprived of synchronization the marks of its part. */
+  synchronized Map<String, List<Integer>> unguardedClasses() {
+    Map<String, List<Integer>> classes = new TreeMap<>();
+    for (String method : ofMain.reach()) {
+      String owner = method.substring(0, method.lastIndexOf('.'));
+      if (ofMain.unguarded().contains(owner)) {
+        classes.computeIfAbsent(owner, key -> new ArrayList<>()).add(MethodMarks.of(method));
+      }
+    }
+    return classes;
   }
 
   private static List<Path> pathsIn(List<TestLog.Line> lines, TestLog.Kind kind) {
@@ -158,15 +171,23 @@ final class ChangeScope {
    *
    * @param isRepeatable whether a test may be repeated
    * @param hasRun whether twins or rehearsals have finished a test
+   * @param found the results, whose methods need no such gap
    */
   synchronized List<Gap> gaps(
       Predicate<String> isRepeatable,
       Predicate<String> hasRun,
+      Run found,
       Function<Set<String>, String> names) {
     Map<String, Set<String>> byReason = new TreeMap<>();
+    Set<String> racing =
+        found.findings().stream()
+            .flatMap(finding -> finding.lanes().stream())
+            .flatMap(lane -> lane.stack().stream())
+            .map(Frames::method)
+            .collect(Collectors.toSet());
     for (String writer : writers) {
       Set<String> tests = testsByMethod.getOrDefault(writer, Set.of());
-      if (tests.stream().noneMatch(hasRun)) {
+      if (tests.stream().noneMatch(hasRun) && !racing.contains(writer)) {
         String reason =
             tests.isEmpty()
                 ? "no test reaches %s"

@@ -289,7 +289,7 @@ public final class DeepRun implements AutoCloseable {
     // Merging drops a notice that some runs lack, but only the ordinary run judges the options.
     Set<Notice> notices = new LinkedHashSet<>(faults);
     notices.addAll(repeater.faults());
-    omissions(Omissions::all)
+    omissions(all, Omissions::all)
         .forEach(gap -> notices.add(new Notice(Notice.Kind.WARNING, gap.text())));
     notices.addAll(ordinary.notices());
     notices.addAll(all.notices());
@@ -301,7 +301,7 @@ public final class DeepRun implements AutoCloseable {
     return all.withNotices(List.copyOf(notices));
   }
 
-  private List<Gap> omissions(Function<Set<String>, String> names) {
+  private List<Gap> omissions(Run all, Function<Set<String>, String> names) {
     List<Gap> gaps = new ArrayList<>(omissions.gaps(names));
     gaps.addAll(repeater.omissions(names));
     if (scope != null) {
@@ -310,6 +310,7 @@ public final class DeepRun implements AutoCloseable {
           scope.gaps(
               test -> suites.stream().noneMatch(suite -> suite.leftOut.containsKey(test)),
               covered::contains,
+              all,
               names));
     }
     return gaps;
@@ -370,6 +371,7 @@ public final class DeepRun implements AutoCloseable {
     Map<String, List<String>> listed = new HashMap<>();
     List<Gap> gaps =
         omissions(
+            all,
             names -> {
               listed.put(Omissions.first(names), List.copyOf(names));
               return Omissions.first(names);

@@ -3,6 +3,7 @@ package dev.redflag.deep;
 import dev.redflag.agent.options.Option;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
@@ -83,6 +84,13 @@ final class Discoveries {
               run.findings().stream().filter(finding -> !isNeedlessGuess(finding)).toList()));
     }
     return all;
+  }
+
+  /** Returns true if threads of a repetition have deadlocked. */
+  boolean hasDeadlocked() {
+    return runs.stream()
+        .flatMap(run -> run.findings().stream())
+        .anyMatch(finding -> Evidence.of(finding).occurred());
   }
 
   private boolean isNeedlessGuess(Finding finding) {

@@ -54,7 +54,10 @@ final class OrdinaryRun {
   /** The directories and jars from which the tests have loaded main code. */
   final Set<Path> mainCode = new LinkedHashSet<>();
 
-  /** By class that holds a concurrent collection, the marks of its methods. */
+  /**
+   * By class that holds a concurrent collection or has lost its synchronization, the marks of its
+   * methods.
+   */
   final Map<String, List<Integer>> holders = new TreeMap<>();
 
   /** By test that is not repeated, the reason. */
@@ -99,6 +102,7 @@ final class OrdinaryRun {
     this.omissions = omissions;
     this.passes = lines.stream().filter(line -> line.kind() == TestLog.Kind.PASSED).count();
     this.ofChange = scope == null ? null : scope.addTests(lines);
+    holders.putAll(scope == null ? Map.of() : scope.unguardedClasses());
     addClasses(lines);
     for (RecordedJvm jvm : jvms.values()) {
       omissions.consent.follow(

@@ -298,9 +298,20 @@ final class Repeater {
       faults.add(
           new Notice(
               Notice.Kind.INCOMPLETE,
-              "no repetition finished in the time of the option total. Try total=%dm."
-                  .formatted(1 + TimeUnit.MILLISECONDS.toMinutes(totalMillis + 2 * needed))));
+              "no repetition finished in the time of the option total. "
+                  + unlessHung(
+                      "Try total=%dm."
+                          .formatted(
+                              1 + TimeUnit.MILLISECONDS.toMinutes(totalMillis + 2 * needed)))));
     }
+  }
+
+  /** Returns advice to spend more time, unless a hang has used up the time. */
+  private String unlessHung(String advice) {
+    return (discoveries.hasDeadlocked()
+            || ledgers.values().stream().anyMatch(StepLedger::hasStoppedTest))
+        ? "A test that hung has used some of that time, so fix the hang, or name that test in not-repeated."
+        : advice;
   }
 
   synchronized void stop() {
@@ -404,9 +415,10 @@ final class Repeater {
 
   /** Returns the sentences that name the tests that a step has not finished. */
   synchronized List<Gap> omissions(Function<Set<String>, String> names) {
+    String advice = hasEnded ? unlessHung("Try a larger total, or select fewer tests.") : null;
     return ledgers.values().stream()
         .filter(ledger -> hasBegun)
-        .flatMap(ledger -> ledger.omissions(names, hasEnded).stream())
+        .flatMap(ledger -> ledger.omissions(names, advice).stream())
         .toList();
   }
 }

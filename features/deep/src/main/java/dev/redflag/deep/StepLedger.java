@@ -186,8 +186,17 @@ final class StepLedger {
             + ".";
   }
 
-  /** Returns one gap for each reason why tests were not finished, with their names. */
-  List<Gap> omissions(Function<Set<String>, String> names, boolean isOutOfTime) {
+  boolean hasStoppedTest() {
+    return missed.containsValue(RepetitionResult.Miss.HUNG);
+  }
+
+  /**
+   * Returns one gap for each reason why tests were not finished, with their names.
+   *
+   * @param advice the sentence for the tests that did not fit into the time; null unless that is
+   *     over
+   */
+  List<Gap> omissions(Function<Set<String>, String> names, @Nullable String advice) {
     record Reason(RepetitionResult.Miss miss, String detail) {}
     Map<Reason, Set<String>> byReason = new LinkedHashMap<>();
     missed.forEach(
@@ -233,9 +242,9 @@ final class StepLedger {
                       step.noun,
                       waiting.size(),
                       Plural.of(planned.size(), "test"),
-                      isOutOfTime ? " in the time of the option total" : "",
+                      advice == null ? "" : " in the time of the option total",
                       names.apply(waiting),
-                      isOutOfTime ? " Try a larger total, or select fewer tests." : "")));
+                      advice == null ? "" : " " + advice)));
     }
     return gaps;
   }

@@ -161,7 +161,7 @@ class AnswerTest {
         AccessContext.UNKNOWN);
   }
 
-  private static Finding finding(
+  static Finding finding(
       Finding.Kind kind, String variable, String doubt, String method, String otherMethod) {
     FindingContext context =
         new FindingContext(FindingContext.Origin.PROJECT, null, null, List.of(), null, doubt);
@@ -307,8 +307,7 @@ class AnswerTest {
     assertThat(lastLinesOf(runWith(raceOn("Cart.total")))).isEqualTo("Redflag: 1 finding in 1 JVM");
     assertThat(lastLinesOf(runWith(raceOn("Cart.total"), raceOn("Cart.items"))).lines())
         .containsExactly(
-            "Redflag: the next line counts findings, not entries. The report lists each finding.",
-            "Redflag: 2 findings in 1 JVM");
+            "Redflag: 2 findings in 1 JVM; the answer has 1 entry, one for each bug or candidate");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.Rehearsals;
@@ -213,7 +214,8 @@ class DeepRunTest {
   @Test
   void aChangeRepeatsOnlyItsTestsAndNamesTheWritersThatWereNotChecked() throws Exception {
     List<String> writers = List.of("Cart.add", "Cart.clear", "Cart.mail", "Cart.pay");
-    Change change = new Change(Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Set.of());
+    Change change =
+        new Change(Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Set.of(), Set.of());
     changes = code -> change;
     scanner =
         code ->
@@ -241,6 +243,15 @@ class DeepRunTest {
             "may be repeated: Cart.mail.",
             "finished a test that reaches it: Cart.pay.");
     assertThat(run.notices()).noneMatch(notice -> notice.text().matches(".*(C#other|Cart.add).*"));
+
+    reported =
+        NOTHING.withFindings(
+            List.of(
+                AnswerTest.finding(
+                    Finding.Kind.FIELD, "Cart.total", null, "Cart.pay", "Cart.pay")));
+    execute(Map.of(Option.SINCE, "main"));
+
+    assertThat(answer).contains("1. Suspected: Cart.total").doesNotContain("reaches it: Cart.pay.");
   }
 
   @Test
@@ -430,6 +441,25 @@ class DeepRunTest {
     assertThat(answer)
         .containsPattern("Rehearsed 0 of 2 writing methods. All of them need about total=\\d\\dm")
         .contains("Try total=");
+  }
+
+  @Test
+  void anExtraPassSharesTheClassesFromWhichAChangeRemovesSynchronization() throws Exception {
+    changes =
+        code ->
+            new Change(
+                Map.of("Cart.add", Set.of(), "Tax.rate", Set.of()),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of("Cart"));
+    passed("A#a", 0, "ENTERED " + MethodMarks.of("Tax.rate"));
+    passed("B#b", 0, "ENTERED " + MethodMarks.of("Cart.add"));
+
+    execute(Map.of(Option.SINCE, "main"));
+
+    assertThat(repetitions).containsExactly("twins B A", "sharing B");
+    assertThat(optionsByStep.get("sharing")).containsEntry(Option.THREAD_SAFE, "Cart");
   }
 
   @Test
@@ -628,6 +658,22 @@ class DeepRunTest {
     assertThat(answer).contains(reason);
     assertThat(Verdict.of(run, FailurePolicy.ALL))
         .isEqualTo(isFault ? Verdict.INCOMPLETE : Verdict.CLEAN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void moreTimeIsAdvisedOnlyIfNoTestHasHung(boolean hangs) throws Exception {
+    passed("A#a", 0, "ENTERED 1");
+    passed("B#b", 3_600, "ENTERED 2");
+    log.add("SETTINGS\tB\t{'db': 'b'}");
+    log.add("CONFIGURED\tB#b\tB");
+    outcome = test -> hangs ? "STOPPED\tA#a\tA.a(A.java:7)" : "PASSED\tA#a\t1 0";
+
+    execute(Map.of());
+
+    assertThat(answer)
+        .contains("did not reach 1 of 2 tests", hangs ? "so fix the hang" : "Try a larger total")
+        .doesNotContain(hangs ? "larger total" : "fix the hang");
   }
 
   @Test

@@ -117,6 +117,7 @@ public final class StaticScan {
                     cache.variable(),
                     cache,
                     (other, hidden) -> (hidden.isLikely() && !other.isLikely()) ? hidden : other));
+    LostGuards.in(code, change).forEach(each -> byVariable.putIfAbsent(each.variable(), each));
     Scan all =
         new Scan(checked, List.copyOf(byVariable.values()), code.skipped(), limited)
             .map(candidate -> candidate.withSuppression(known.coveringId(candidate)));
@@ -137,7 +138,7 @@ public final class StaticScan {
   }
 
   /** Keeps the worst conflict of each field, and of all that lies behind the same two fields. */
-  private static List<Candidate> candidates(CodeWalk walk) {
+  static List<Candidate> candidates(CodeWalk walk) {
     List<Conflict> conflicts = new ArrayList<>();
     Set<ObjectPath> forOneThread = walk.log.mostlyUnguarded();
     walk.log.accesses.forEach(

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,5 +123,16 @@ class CandidateAdviceTest {
                 + (" @PostMapping public void post(Item given) {" + body + "}"));
     assertThat(candidate.isLikely()).isTrue();
     assertThat(ScanText.nextStep(candidate).contains("rows")).isEqualTo(isAdvised);
+  }
+
+  @Test
+  void theNextStepNamesTheMethodOfTheWrite() throws Exception {
+    Candidate candidate =
+        onlyCandidate(
+            "",
+            "static class Tally { int n; void add() { n++; } } static final Tally T = new Tally();"
+                + " public static void count() { T.add(); }");
+    assertThat(ScanText.nextStep(candidate))
+        .startsWith("run a test that reaches A.Tally.add, for example through A.count, with ");
   }
 }

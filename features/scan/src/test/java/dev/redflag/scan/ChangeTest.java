@@ -267,6 +267,56 @@ class ChangeTest {
         .doesNotContain("shop.Mutable.lengths");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          'synchronized void add'   | 'void add'                 | total | true
+          'volatile '               | ''                         | limit | false
+          'ConcurrentLinkedQueue'   | 'LinkedList'               | items | true
+          'ConcurrentLinkedQueue'   | 'ConcurrentLinkedDeque'    | ''    | false
+          'total++;'                | 'total += 2;'              | ''    | false
+          'synchronized int twice'  | 'int twice'                | ''    | false
+          """)
+  void removedSynchronizationIsASignOfSharing(
+      String before, String after, String field, boolean isLikely) throws Exception {
+    String till =
+        """
+        package shop;
+        import java.util.*;
+        import java.util.concurrent.*;
+        public class Till {
+          private int total;
+          private int unguarded;
+          private volatile int limit;
+          private final Queue<String> items = new ConcurrentLinkedQueue<>();
+          public synchronized void add() {
+            total++;
+          }
+          public void setLimit(int most) { limit = most; }
+          public boolean allows(int n) { return n < limit; }
+          public void scan(String item) { items.add(item); }
+          public void beep() { unguarded++; }
+          static class Sums {
+            synchronized int twice(int n) {
+              return n + n;
+            }
+          }
+        }
+        """;
+    write("a module/src/shop/Till.java", till);
+    git("add", ".");
+    git("commit", "-q", "-m", "till");
+    git("branch", "-f", "main");
+    write("a module/src/shop/Till.java", till.replace(before, after));
+
+    assertThat(scan(true).candidates())
+        .allMatch(each -> each.reason().contains("removes synchronization"))
+        .extracting(each -> each.variable() + " " + each.isLikely())
+        .isEqualTo(field.isEmpty() ? List.of() : List.of("shop.Till." + field + " " + isLikely));
+  }
+
   @Test
   void eachObstacleHasItsAdvice(@TempDir Path other) throws Exception {
     assertThatThrownBy(() -> Diff.since("main", other))

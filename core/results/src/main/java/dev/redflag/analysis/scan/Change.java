@@ -23,10 +23,15 @@ import java.util.stream.Stream;
  * @param fields the fields whose declaration or initial value has changed
  * @param users the methods that use such a field, or that call a changed abstract method
  * @param used the fields that changed methods access, and the bare names of the methods they call
+ * @param unguarded the classes from which synchronization was removed
  */
 public record Change(
-    Map<String, Set<Integer>> methods, Set<String> fields, Set<String> users, Set<String> used) {
-  public static final Change NONE = new Change(Map.of(), Set.of(), Set.of(), Set.of());
+    Map<String, Set<Integer>> methods,
+    Set<String> fields,
+    Set<String> users,
+    Set<String> used,
+    Set<String> unguarded) {
+  public static final Change NONE = new Change(Map.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
   private static final Pattern LINE = Pattern.compile(":(\\d{1,9})\\)$");
 
@@ -35,13 +40,18 @@ public record Change(
     fields = Set.copyOf(fields);
     users = Set.copyOf(users);
     used = Set.copyOf(used);
+    unguarded = Set.copyOf(unguarded);
   }
 
   public Change plus(Change other) {
     Map<String, Set<Integer>> all = new HashMap<>(methods);
     all.putAll(other.methods);
     return new Change(
-        all, union(fields, other.fields), union(users, other.users), union(used, other.used));
+        all,
+        union(fields, other.fields),
+        union(users, other.users),
+        union(used, other.used),
+        union(unguarded, other.unguarded));
   }
 
   private static Set<String> union(Set<String> one, Set<String> other) {

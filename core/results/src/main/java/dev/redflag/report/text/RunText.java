@@ -202,14 +202,26 @@ public record RunText(Run run, FailurePolicy policy) {
 
   /**
    * Returns the summary line after an answer, without its line break. If its count differs from the
-   * number of entries, a line explains that.
+   * number of entries, it says why.
    */
   public String summaryAfter(Digest answer, String place) {
     long findings = (long) run.open() + run.openRowRaces().size();
-    return ((findings == 0 || findings == answer.entries().size())
-            ? ""
-            : "Redflag: the next line counts findings, not entries. The report lists each finding.\n")
-        + countLine(place);
+    long inDependencies =
+        run.findings().stream()
+            .filter(each -> !each.suppressed() && each.isInDependency() && !policy.shows(each))
+            .count();
+    int entries = answer.entries().size();
+    if (findings == entries && inDependencies == 0) {
+      return countLine(place);
+    }
+    return countLine(place)
+        + (inDependencies == 0 ? "" : "; " + inDependencies + " inside dependencies")
+        + (entries == 0
+            ? "; the answer has no entry"
+            : "; the answer has "
+                + entries
+                + (entries == 1 ? " entry" : " entries")
+                + ", one for each bug or candidate");
   }
 
   private String countLine(String place) {

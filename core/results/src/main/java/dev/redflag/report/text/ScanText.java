@@ -1,5 +1,6 @@
 package dev.redflag.report.text;
 
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.analysis.scan.Scan;
@@ -166,13 +167,28 @@ public final class ScanText {
                     + OptionStyle.CURRENT.threadSafe(
                         candidate.undeclaredClass().replace('$', '?')));
     return (write.equals(other) || candidate.write().locks().isEmpty())
-        ? "run a test of " + write + " " + twins
+        ? "run a test " + reaching(candidate.write()) + " " + twins
         : "write a test that calls "
             + write
             + " and "
             + other
             + " in two threads, or run one that calls both "
             + twins;
+  }
+
+  /** Names the method of an access, since a test may call it without passing the entry. */
+  private static String reaching(Candidate.Use use) {
+    String entry = shortName(use.entry());
+    String nearest =
+        use.stack().stream()
+            .map(Frames::method)
+            .filter(method -> method.indexOf('$', method.lastIndexOf('.')) < 0)
+            .findFirst()
+            .map(ScanText::shortName)
+            .orElse(entry);
+    return nearest.equals(entry)
+        ? "of " + entry
+        : "that reaches " + nearest + ", for example through " + entry + ",";
   }
 
   /** Returns the name of a method with its class, but without its package. */

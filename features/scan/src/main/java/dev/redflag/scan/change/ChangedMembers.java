@@ -20,6 +20,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -62,6 +63,11 @@ final class ChangedMembers {
   private final Set<String> fields = new HashSet<>();
   private final Set<String> abstractMethods = new HashSet<>();
   private final Set<String> used = new HashSet<>();
+  private final Set<String> unguarded = new HashSet<>();
+
+  /** The local variables with which Kotlin marks each copy of a changed inline function. */
+  private final Set<String> inlineMarkers = new HashSet<>();
+
   private final Map<String, String> superclasses = new HashMap<>();
 
   private ChangedMembers() {}
@@ -82,7 +88,9 @@ final class ChangedMembers {
       }
     }
     byFile.forEach(members::addEdits);
-    return new Change(members.methods, members.fields, members.usersIn(classes), members.used);
+    Set<String> users = members.usersIn(classes);
+    members.addInlinedCopies(classes);
+    return new Change(members.methods, members.fields, users, members.used, members.unguarded);
   }
 
   private static @Nullable ClassNode parse(byte[] bytes, int flags) {
@@ -121,7 +129,15 @@ final class ChangedMembers {
         && all.stream().anyMatch(method -> method.node.instructions.size() > 0)) {
       all.forEach(this::add); // The compiler has written no line numbers.
     }
-    file.edits.forEach(edit -> addEdit(file, edit, types, all));
+    ChangedMembers losses = new ChangedMembers();
+    for (EditedFile.Edit edit : file.edits) {
+      addEdit(file, edit, types, all);
+      if (edit.losesGuard()) {
+        losses.addEdit(file, edit, types, all);
+      }
+    }
+    Stream.concat(losses.methods.keySet().stream(), losses.fields.stream())
+        .forEach(member -> unguarded.add(member.substring(0, member.lastIndexOf('.'))));
   }
 
   private void addEdit(
@@ -140,13 +156,25 @@ final class ChangedMembers {
     }
     String statement = file.statementAt(edit.line());
     addFields(CREATED, statement, types);
-    if (around.stream().allMatch(method -> method.node.name.startsWith("<"))
+    if (around.stream()
+            .allMatch(method -> method.node.name.startsWith("<") || isOfProperty(method, statement))
         && !tryAddDeclaration(statement, edit, types, all)
         && around.isEmpty()
         && !statement.matches("[\\s{}();]*")) {
       // The compiler has given this line of a body no instruction.
       nearest(all.stream(), edit.line()).forEach(this::add);
     }
+  }
+
+  /** Kotlin gives a property's accessors and initializing lambda the line of its declaration. */
+  private static boolean isOfProperty(Method method, String statement) {
+    Matcher property = PROPERTY.matcher(statement);
+    return property.find()
+        && method.node.name.matches(
+            "(?i)(get|set)?"
+                + Pattern.quote(property.group(1).replaceFirst("^is(?=\\p{Lu})", ""))
+                + "(\\$.*)?|is\\p{L}+|access\\$.*")
+        && method.lines.size() == 1;
   }
 
   /** Returns false if the statement declares or initializes nothing. */
@@ -198,7 +226,7 @@ final class ChangedMembers {
             .flatMap(
                 type ->
                     type.fields.stream()
-                        .filter(field -> names.contains(field.name))
+                        .filter(field -> names.contains(field.name.replace("$delegate", "")))
                         .map(field -> nameOf(type.name, field.name)))
             .toList();
     fields.addAll(found);
@@ -212,11 +240,44 @@ final class ChangedMembers {
     if (method.node.name.startsWith("<")) {
       return; // It sets every field, whichever has changed.
     }
+    String marker = "$i$f$" + method.node.name;
+    if (localsOf(method.node).anyMatch(local -> local.name.equals(marker))) {
+      inlineMarkers.add(marker);
+    }
     for (AbstractInsnNode insn : method.node.instructions) {
       if (insn instanceof FieldInsnNode field) {
         namesOf(field).forEach(used::add);
       } else if (insn instanceof MethodInsnNode call && !call.owner.startsWith("java/")) {
         used.add(call.name);
+      }
+    }
+  }
+
+  private static Stream<LocalVariableNode> localsOf(MethodNode method) {
+    return Stream.ofNullable(method.localVariables).flatMap(List::stream);
+  }
+
+  /** No test enters an inline function, so the lines of its copies stand for it. */
+  private void addInlinedCopies(Collection<byte[]> classes) {
+    for (byte[] bytes : inlineMarkers.isEmpty() ? List.<byte[]>of() : classes) {
+      ClassNode type = parse(bytes, ClassReader.SKIP_FRAMES);
+      if (type != null) {
+        type.methods.forEach(method -> addInlinedCopies(type, method));
+      }
+    }
+  }
+
+  private void addInlinedCopies(ClassNode type, MethodNode method) {
+    for (LocalVariableNode copy :
+        localsOf(method).filter(local -> inlineMarkers.contains(local.name)).toList()) {
+      for (AbstractInsnNode insn = copy.start;
+          insn != null && !insn.equals(copy.end);
+          insn = insn.getNext()) {
+        if (insn instanceof LineNumberNode number) {
+          methods
+              .computeIfAbsent(nameOf(type.name, method.name), key -> new HashSet<>())
+              .add(number.line);
+        }
       }
     }
   }

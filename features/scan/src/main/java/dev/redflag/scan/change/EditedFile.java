@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A source file and its edits, without comments, imports and the contents of literals. A class file
@@ -26,6 +27,9 @@ final class EditedFile {
   private static final Pattern MODIFIERS =
       Pattern.compile(
           "(\\s|\\b(public|protected|private|static|final|volatile|synchronized)\\b)*+");
+  private static final Pattern GUARD =
+      Pattern.compile(
+          "\\b([sS]ynchronized\\w*|[vV]olatile|(Concurrent|CopyOnWrite|Atomic)[A-Z]\\w+|withLock|lock(?=\\())\\b");
   private static final int MAX_DECLARATION_LINES = 30;
 
   /**
@@ -39,8 +43,9 @@ final class EditedFile {
    * One line of code that was added or changed, or the code that was removed before a line.
    *
    * @param text what was added or removed
+   * @param losesGuard whether its hunk has less synchronization than before
    */
-  record Edit(int line, String text, boolean isRemoval) {}
+  record Edit(int line, String text, boolean isRemoval, boolean losesGuard) {}
 
   final String name;
 
@@ -64,23 +69,37 @@ final class EditedFile {
     this.directory =
         declared.find() ? declared.group(1).replace("`", "").replace('.', '/') + '/' : "";
     this.lines = List.of(code.split("\n", -1));
+    // Code that has only moved within the file keeps its synchronization.
+    boolean hasLoss = hunks.stream().mapToLong(this::countLostGuards).sum() > 0;
     for (Hunk hunk : hunks) {
       int before = edits.size();
+      boolean loses = hasLoss && countLostGuards(hunk) > 0;
       IntStream.range(hunk.first, hunk.first + hunk.count)
           .filter(
               line ->
                   !lineAt(line).isEmpty()
                       && (lineAt(line).startsWith("*") || !IDLE.matcher(lineAt(line)).matches()))
-          .forEach(line -> edits.add(new Edit(line, lineAt(line), false)));
+          .forEach(line -> edits.add(new Edit(line, lineAt(line), false, loses)));
       String removed =
           String.join(
               " ", hunk.removed.stream().filter(line -> !IDLE.matcher(line).matches()).toList());
       if (!removed.isEmpty() && (edits.size() == before || isOnlyPrefix(removed))) {
-        edits.add(new Edit(hunk.first, removed, true));
+        edits.add(new Edit(hunk.first, removed, true, loses));
       } else if (!removed.isEmpty() && lineAt(hunk.first).equals("{")) {
-        edits.add(new Edit(hunk.first + 1, removed, true)); // A block has lost its head.
+        edits.add(new Edit(hunk.first + 1, removed, true, loses)); // A block has lost its head.
       }
     }
+  }
+
+  private long countLostGuards(Hunk hunk) {
+    return countGuards(hunk.removed.stream().map(line -> NO_CODE.matcher(line).replaceAll("")))
+        - countGuards(IntStream.range(hunk.first, hunk.first + hunk.count).mapToObj(this::lineAt));
+  }
+
+  private static long countGuards(Stream<String> code) {
+    return code.filter(line -> !IDLE.matcher(line).matches())
+        .flatMap(line -> GUARD.matcher(line).results())
+        .count();
   }
 
   int countLines() {
