@@ -20,7 +20,7 @@ class DeepBuildIT {
 
     assertThat(log)
         .containsSubsequence(
-            "still see the repeated calls",
+            "A repetition changes only what this build has created",
             "1. Harm shown: com.acme.Lockers.rent on the table rental",
             "2. Proved race: com.acme.Prices.FORMAT",
             "Redflag: 2 findings in 1 JVM");

@@ -85,9 +85,10 @@ class DeepSinceKotlinIT {
 
     assertThat(Maven.run(shop, "verify", "redflag:deep", "-Dredflag.since=main").failed())
         .contains(
-            "2 fields of main code, and concerns 4 tests.",
+            "2 fields of main code",
             "Proved race: shop.Shop.prices",
-            "Proved race: shop.Shop.isOpen",
+            "-Dredflag.repeat=shop.ShopTest/prices -Dredflag.twins -Dtest=ShopTest",
+            "candidate: shop.Shop.isOpen",
             "Proved race: shop.Shop.refunds",
             "Proved race: shop.ShopKt.served")
         .doesNotContain("race: shop.Shop.old", "candidate: shop.Shop.old");

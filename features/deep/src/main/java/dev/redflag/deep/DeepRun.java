@@ -7,6 +7,7 @@ import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.file.OpenPorts;
+import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
@@ -322,7 +323,9 @@ public final class DeepRun implements AutoCloseable {
     if (scope == null) {
       return List.of();
     }
-    Run found = suppress.apply(Run.merge(repeater.resultsAfter(listed), tool));
+    // The results of this run would count as those of the ordinary run, and lose their steps.
+    Run nothing = new Run(tool, List.of(), Coverage.NONE);
+    Run found = suppress.apply(Run.merge(repeater.resultsAfter(nothing), tool));
     Set<String> older = new HashSet<>();
     Entries.of(found, policy).forEach(result -> older.add(Answer.subjectOf(result)));
     listed.results().forEach(result -> older.remove(Answer.subjectOf(result)));

@@ -87,6 +87,12 @@ final class EditedFile {
         edits.add(new Edit(hunk.first, removed, true, loses));
       } else if (!removed.isEmpty() && lineAt(hunk.first).equals("{")) {
         edits.add(new Edit(hunk.first + 1, removed, true, loses)); // A block has lost its head.
+      } else if (!removed.isEmpty()) {
+        // An annotation belongs to the line after the hunk.
+        String last = hunk.removed.get(hunk.removed.size() - 1);
+        if (!last.isBlank() && isOnlyPrefix(last)) {
+          edits.add(new Edit(hunk.first + hunk.count, last, true, loses));
+        }
       }
     }
   }
