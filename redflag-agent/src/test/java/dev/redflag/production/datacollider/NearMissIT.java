@@ -42,8 +42,20 @@ class NearMissIT {
   void theSummaryStatesWhatLoadingCost() {
     assertThat(run("rate=10", "programs.Chased", "locked").stderr())
         .containsPattern(
-            "It watched \\d+ accesses for near misses. Instrumenting classes as they loaded took [\\d.]+ s, outside the budget.")
+            "It watched \\d+ accesses for near misses. The budget covered \\d+ class(es)? from the start.")
         .doesNotContain("WARNING");
+  }
+
+  @Test
+  void classesBeyondTheBudgetLoadWithoutHooks() {
+    Outcome outcome =
+        ForkedJvm.of(Jdk.running())
+            .classPath(Path.of("target/test-classes"))
+            .agent(ForkedJvm.agentJar(), "detector=datacollider,budget=0.001%")
+            .run("programs.EscapingConstructors");
+    assertThat(outcome.stderr())
+        .containsPattern("The budget covered 1 of \\d+ classes from the start")
+        .doesNotContain("internal error");
   }
 
   @Test

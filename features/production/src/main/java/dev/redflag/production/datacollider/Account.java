@@ -43,9 +43,14 @@ final class Account {
 
   /** Returns what may be spent now. A debt is negative. */
   long credit(long now) {
-    expire(now);
     long elapsed = Math.max(WaitBudget.LEAST_NANOS, now - start);
-    return Math.min((long) (share * elapsed) - spent, limit() - spentRecently);
+    return Math.min((long) (share * elapsed) - spent, leftInMinute(now));
+  }
+
+  /** Returns what the last minute has left of its share, whatever the whole run has cost. */
+  long leftInMinute(long now) {
+    expire(now);
+    return limit() - spentRecently;
   }
 
   /** Returns what may be spent now if half of a minute's share is granted in advance. */

@@ -1,5 +1,7 @@
 package dev.redflag.production.datacollider;
 
+import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.options.Options;
 import dev.redflag.instrument.cache.Checksums;
 import dev.redflag.instrument.cache.ClassCache;
 import dev.redflag.instrument.config.Coverage;
@@ -9,6 +11,7 @@ import dev.redflag.production.instrument.sampling.ColdClass;
 import dev.redflag.production.runtime.datacollider.Collider;
 import dev.redflag.production.runtime.sampling.RetiredSites;
 import dev.redflag.runtime.site.Sites;
+import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 
-/** Gives each class hooks as it loads, which fade before its code is optimized. Thread-safe. */
+/** Gives classes hooks as they load, which fade before their code is optimized. Thread-safe. */
 @NullMarked
 final class ColdCode {
 
@@ -31,32 +34,47 @@ final class ColdCode {
   private final Scope scope;
   private final Coverage coverage;
   private final @Nullable ClassCache cache;
+  private final ClassRoles roles;
+  final LoadingBudget budget;
 
   /** The hook numbers of each class file, which all its loaders share. Guarded by this. */
   private final Map<String, List<Integer>> numbers = new HashMap<>();
 
   private int sites;
 
-  ColdCode(Collider collider, Scope scope, Coverage coverage, @Nullable ClassCache cache) {
+  ColdCode(
+      Collider collider,
+      Scope scope,
+      Coverage coverage,
+      @Nullable ClassCache cache,
+      Options options) {
     this.collider = collider;
     this.scope = scope;
     this.coverage = coverage;
     this.cache = cache;
+    roles = new ClassRoles(options.reporting().layout());
+    budget = new LoadingBudget(options.collide().maxShare(), System.nanoTime());
   }
 
   /** Returns a class file with its hooks, or null if it gets none. */
-  byte @Nullable [] instrument(String className, byte[] classFile) {
+  byte @Nullable [] instrument(
+      String className, @Nullable ProtectionDomain domain, byte[] classFile) {
     if (!collider.isActive() || scope.of(className) != Scope.Verdict.WHOLE) {
+      return null;
+    }
+    if (!budget.tryAdmit(System.nanoTime(), roles.locationOf(domain).isProject())) {
       return null;
     }
     String key = cache == null ? Checksums.of(classFile) : cache.key(className, classFile, "");
     byte[] woven = cache == null ? null : cache.findBytes(key);
+    boolean wasCached = woven != null;
     if (woven == null) {
       woven = ColdClass.weave(classFile);
       if (cache != null) {
         cache.storeBytes(key, woven);
       }
     }
+    budget.charge(System.nanoTime(), classFile.length, wasCached, ColdClass.siteCount(woven));
     return woven.length == 0 ? null : link(className, key, woven);
   }
 

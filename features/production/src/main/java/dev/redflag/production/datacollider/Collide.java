@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.objectweb.asm.tree.MethodNode;
@@ -72,8 +71,8 @@ public final class Collide implements SiteRun {
   /** Classes whose hooks are not as they shall be. */
   private final Set<String> stale = new HashSet<>();
 
-  private final boolean hooksLoadingClasses;
-  private final AtomicLong loadingNanos = new AtomicLong();
+  /** Null if classes get no hooks as they load. */
+  private final LoadingBudget loading;
 
   private volatile Reweaver reweaver;
 
@@ -103,7 +102,7 @@ public final class Collide implements SiteRun {
       ColdCode cold) {
     this.options = options;
     this.failures = new CollectionFailures(instrumentation);
-    this.hooksLoadingClasses = cold != null;
+    this.loading = cold == null ? null : cold.budget;
     this.budget =
         new BatchBudget(
             collider,
@@ -281,7 +280,7 @@ public final class Collide implements SiteRun {
     }
     return "datacollider sampled no access, so nothing was checked. "
         + (options.sites().isEmpty()
-            ? (hooksLoadingClasses
+            ? (loading != null
                 ? "No selected class used a mutable field or a collection; check the options 'includes' and 'excludes'."
                 : "It needs a program that is busy for several seconds, and a budget that pays for recompiling a running class. Sample for longer, or use the default detector for short runs.")
             : "Check that the program reaches the sites that option 'sites' names.");
@@ -313,14 +312,8 @@ public final class Collide implements SiteRun {
               + Plural.of(collider.nearMisses().watched(), "access")
               + " for near misses.";
     }
-    if (hooksLoadingClasses) {
-      Reweaver running = reweaver;
-      long nanos = loadingNanos.addAndGet(running == null ? 0 : running.takeLoading());
-      cost +=
-          String.format(
-              Locale.ROOT,
-              " Instrumenting classes as they loaded took %.1f s, outside the budget.",
-              nanos / NANOS_A_SECOND);
+    if (loading != null) {
+      cost += " " + loading.describe();
     }
     Set<String> waiting = failures.callers();
     if (!waiting.isEmpty()) {
@@ -382,11 +375,7 @@ public final class Collide implements SiteRun {
     if (reweaver == null || !options.sites().isEmpty() || options.rate() == 0) {
       return;
     }
-    if (hooksLoadingClasses) {
-      loadingNanos.addAndGet(reweaver.takeLoading());
-    } else {
-      budget.chargeWork(reweaver.takeLoading());
-    }
+    budget.chargeWork(reweaver.takeLoading() + (loading == null ? 0 : loading.takeCost()));
     budget.measureHooks();
     budget.chargeElapsed();
     collider.nearMisses().renewCredit(budget.watchableIn(AGAIN_MILLIS * NANOS_A_MILLI));

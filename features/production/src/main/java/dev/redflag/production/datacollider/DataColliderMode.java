@@ -66,7 +66,8 @@ public record DataColliderMode(Options options) implements AgentMode {
                 detector.collider(),
                 scope,
                 context.coverage(),
-                ClassCaches.open(options, DataColliderDetector.NAME, StandardError::say))
+                ClassCaches.open(options, DataColliderDetector.NAME, StandardError::say),
+                options)
             : null;
     Collide collide =
         Collide.begin(

@@ -8,6 +8,7 @@ import dev.redflag.production.reweave.SiteSelector;
 import dev.redflag.production.runtime.datacollider.Collider;
 import dev.redflag.production.runtime.sampling.RetiredSites;
 import dev.redflag.runtime.site.Sites;
+import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -208,8 +209,8 @@ final class Sampling implements SiteSelector {
   // ---- asked by the JVM -------------------------------------------------------------------------
 
   @Override
-  public byte[] loads(String className, byte[] bytes) {
-    return cold == null ? null : cold.instrument(className, bytes);
+  public byte[] loads(String className, ProtectionDomain domain, byte[] bytes) {
+    return cold == null ? null : cold.instrument(className, domain, bytes);
   }
 
   @Override

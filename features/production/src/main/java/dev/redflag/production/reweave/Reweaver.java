@@ -111,7 +111,7 @@ public final class Reweaver implements ClassFileTransformer {
       if (restricted != null) {
         restricted.enterRuntime();
       }
-      return weave(module, loader, name, redefined, bytes);
+      return weave(module, loader, name, redefined, domain, bytes);
     } finally {
       if (restricted != null) {
         restricted.inRuntime = false;
@@ -124,7 +124,12 @@ public final class Reweaver implements ClassFileTransformer {
   }
 
   private byte[] weave(
-      Module module, ClassLoader loader, String name, Class<?> redefined, byte[] bytes) {
+      Module module,
+      ClassLoader loader,
+      String name,
+      Class<?> redefined,
+      ProtectionDomain domain,
+      byte[] bytes) {
     if (detached && redefined != null) {
       synchronized (restored) {
         restored.add(redefined);
@@ -136,7 +141,7 @@ public final class Reweaver implements ClassFileTransformer {
         && !(loader instanceof AgentLoader)
         && !CodeOrigin.isJdk(name, module, loader)
         && !selector.concerns(name)) {
-      return OtherAgents.own(loader) ? null : announce(loader, name, bytes);
+      return OtherAgents.own(loader) ? null : announce(loader, name, domain, bytes);
     }
     if (detached || name == null || !selector.concerns(name)) {
       if (redefined != null) {
@@ -205,15 +210,12 @@ public final class Reweaver implements ClassFileTransformer {
     return withHooks;
   }
 
-  private byte[] announce(ClassLoader loader, String name, byte[] bytes) {
-    long start = System.nanoTime();
+  private byte[] announce(ClassLoader loader, String name, ProtectionDomain domain, byte[] bytes) {
     try {
-      return linked(loader, selector.loads(name.replace('/', '.'), bytes));
+      return linked(loader, selector.loads(name.replace('/', '.'), domain, bytes));
     } catch (RuntimeException unreadable) {
       failed(name, "it could not be instrumented: " + unreadable);
       return null;
-    } finally {
-      loading.add(System.nanoTime() - start);
     }
   }
 
@@ -289,7 +291,7 @@ public final class Reweaver implements ClassFileTransformer {
       preloaded = new HashSet<>(classes);
       long before = changing;
       batch(classes);
-      changing = before; // Like the loading of classes, this is outside the budget.
+      changing = before; // The selector charges these classes as if they loaded.
       preloaded = Set.of();
     }
   }

@@ -1,6 +1,7 @@
 package dev.redflag.production.reweave;
 
 import dev.redflag.production.instrument.sampling.AccessSite;
+import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.Map;
 
@@ -35,7 +36,7 @@ public interface SiteSelector {
    * Returns the code of a new class outside the JDK that it is not concerned with, or null to keep
    * its code.
    */
-  default byte[] loads(String className, byte[] bytes) {
+  default byte[] loads(String className, ProtectionDomain domain, byte[] bytes) {
     return null;
   }
 

@@ -36,7 +36,7 @@ public final class ColdClass {
       hooks.put(choice.access(), placeholders.of(new Target.OfHookNumber(hooks.size())));
     }
     RelocatableClass woven = placeholders.collect(weaver.weave(hooks));
-    EntryWriter out = new EntryWriter().bytes(woven.bytes()).number(chosen.size());
+    EntryWriter out = new EntryWriter().number(chosen.size()).bytes(woven.bytes());
     for (int i = 0; i < chosen.size(); i++) {
       AccessSite access = chosen.get(i).access();
       out.number(woven.relocations().get(i).offset());
@@ -51,12 +51,18 @@ public final class ColdClass {
     return out.toByteArray();
   }
 
+  /** Returns the number of hooks in a result of {@link #weave}. */
+  public static int siteCount(byte[] woven) {
+    return woven.length == 0 ? 0 : new EntryReader(woven).number();
+  }
+
   /** Returns the class file for a result of {@link #weave} that is not empty. */
   public static byte[] link(String className, byte[] woven, Linker linker) {
     EntryReader in = new EntryReader(woven);
+    int count = in.number();
     byte[] classFile = in.bytes();
     ByteBuffer constants = ByteBuffer.wrap(classFile);
-    for (int i = 0, count = in.number(); i < count; i++) {
+    for (int i = 0; i < count; i++) {
       int offset = in.number();
       int opcode = in.number();
       boolean endless = in.flag();
