@@ -3,6 +3,7 @@ package dev.redflag.detectors.fasttrack;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.race.Stacks;
+import dev.redflag.runtime.shadow.AtomicLocations;
 import dev.redflag.runtime.shadow.ElementRuns;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -149,12 +150,11 @@ final class RangedAccesses {
       int done;
       ranges.lock();
       ranges.open();
-      if (shadow.atomics() != null) {
-        ranges.unlock();
-        return i; // each element must be checked against the history beside its words
-      }
       try {
-        done = write ? range.write(t, i, end, site) : range.read(t, i, end, site);
+        // An element with a history beside its words must be checked singly.
+        AtomicLocations beside = shadow.atomics();
+        int plain = beside == null ? end : beside.firstIn(i, end);
+        done = write ? range.write(t, i, plain, site) : range.read(t, i, plain, site);
       } finally {
         ranges.unlock();
       }

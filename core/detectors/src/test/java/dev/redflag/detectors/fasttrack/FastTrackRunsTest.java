@@ -124,6 +124,20 @@ class FastTrackRunsTest {
   }
 
   @Test
+  void anAtomicAccessLeavesTheOtherElementsInRanges() {
+    TableShadow shadow = TableShadow.detached(1_000, Holds.ELEMENTS);
+    ThreadState atomic = script.thread().state;
+    ThreadState plain = script.thread().state;
+    assertThat(detector.writeAtomic(atomic, shadow.base(300), TableShadow.slot(300), shadow, 1))
+        .isFalse();
+    assertThat(detector.run(plain, shadow, 0, 1_000, 2, true)).isEqualTo(300);
+    assertThat(one(plain, shadow, 300, 2, true)).isTrue();
+    assertThat(detector.run(plain, shadow, 301, 1_000, 2, true)).isEqualTo(1_000);
+    assertThat(detector.readAtomic(atomic, shadow.base(700), TableShadow.slot(700), shadow, 3))
+        .isTrue();
+  }
+
+  @Test
   void elementsNameTheSitesOfTheirReads() {
     int number = 21;
     int more = 31;

@@ -20,6 +20,17 @@ public final class AtomicLocations {
     return ordinal < known.length ? known[ordinal] : null;
   }
 
+  /** Returns the first location of a range that has had an atomic access, or the range's end. */
+  public int firstIn(int from, int to) {
+    AtomicAccesses[] known = all;
+    for (int i = from; i < Math.min(to, known.length); i++) {
+      if (known[i] != null) {
+        return i;
+      }
+    }
+    return to;
+  }
+
   /** The atomic accesses to a location, made now where there are none. */
   public AtomicAccesses get(int ordinal) {
     AtomicAccesses found = find(ordinal);
