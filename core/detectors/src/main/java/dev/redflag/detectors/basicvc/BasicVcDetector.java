@@ -16,7 +16,7 @@ public final class BasicVcDetector extends HappensBeforeDetector {
 
   @Override
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
-    return !t.holdsBack(base, slot, side, site) && AccessHistory.of(base, slot).read(t, site);
+    return !t.holdsBack(base, slot, side, site) && AccessHistory.access(t, base, slot, site, false);
   }
 
   @Override
@@ -26,6 +26,6 @@ public final class BasicVcDetector extends HappensBeforeDetector {
 
   @Override
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
-    return AccessHistory.of(base, slot).write(t, site);
+    return AccessHistory.access(t, base, slot, site, true);
   }
 }

@@ -28,7 +28,7 @@ public final class DjitDetector extends HappensBeforeDetector implements SameEpo
     }
     AccessHistory x = AccessHistory.of(base, slot);
     // [DJIT+ READ SAME EPOCH], else [DJIT+ READ]
-    return !x.covers(t, false) && x.read(t, site);
+    return !x.covers(t, false) && AccessHistory.access(t, base, slot, site, false);
   }
 
   @Override
@@ -40,6 +40,6 @@ public final class DjitDetector extends HappensBeforeDetector implements SameEpo
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
     AccessHistory x = AccessHistory.of(base, slot);
     // [DJIT+ WRITE SAME EPOCH], else [DJIT+ WRITE]
-    return !x.covers(t, true) && x.write(t, site);
+    return !x.covers(t, true) && AccessHistory.access(t, base, slot, site, true);
   }
 }

@@ -1,7 +1,7 @@
 package dev.redflag.detectors.multirace;
 
 import dev.redflag.detectors.state.AccessVector;
-import dev.redflag.detectors.state.VarState;
+import dev.redflag.detectors.state.SharableState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The location's lock guards all methods except {@link #covers}.
  */
 @NullMarked
-abstract class LastAccesses extends VarState {
+abstract class LastAccesses extends SharableState {
   private static final class Vectors {
     final AccessVector reads = new AccessVector();
     final AccessVector writes = new AccessVector();
@@ -39,6 +39,22 @@ abstract class LastAccesses extends VarState {
     }
     Vectors all = vectors;
     return all != null && ((!write && all.reads.has(t)) || all.writes.has(t));
+  }
+
+  /** Gives this unpublished object the entries of another one. */
+  final void copyAccesses(LastAccesses other) {
+    first = other.first;
+    arrivals = other.arrivals;
+    read = other.read;
+    written = other.written;
+    Vectors all = other.vectors;
+    if (all != null) {
+      Vectors copy = new Vectors();
+      copy.reads.copyFrom(all.reads);
+      copy.writes.copyFrom(all.writes);
+      copy.touches.copyFrom(all.touches);
+      vectors = copy;
+    }
   }
 
   final void record(ThreadState t, MultiRaceThread me, int site, boolean write) {

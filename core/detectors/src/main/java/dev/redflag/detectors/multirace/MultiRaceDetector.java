@@ -1,6 +1,8 @@
 package dev.redflag.detectors.multirace;
 
 import dev.redflag.detectors.multirace.MultiRaceVarState.State;
+import dev.redflag.detectors.state.SharableState;
+import dev.redflag.detectors.state.Transitions;
 import dev.redflag.detectors.state.VarState;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.ShadowLayout;
@@ -27,7 +29,7 @@ import java.util.List;
  * <p>Misses what races while a location is thought to be initialized, or thought to be cleaned by a
  * barrier, unless the setting {@code all} is given.
  */
-public final class MultiRaceDetector extends RepeatedAccesses {
+public final class MultiRaceDetector extends RepeatedAccesses implements Transitions.Rule {
   /** The level of a violation between whose accesses no time frame lies. */
   private static final int ORDERED = 1;
 
@@ -179,7 +181,9 @@ public final class MultiRaceDetector extends RepeatedAccesses {
   @Override
   public void end(ThreadState t, SyncObject ended) {
     super.end(t, ended);
-    MultiRaceThread.of(t).hasEnded = true;
+    MultiRaceThread me = MultiRaceThread.of(t);
+    me.transitions = new Transitions();
+    me.hasEnded = true;
   }
 
   // ---- accesses --------------------------------------------------------------------------------
@@ -201,25 +205,27 @@ public final class MultiRaceDetector extends RepeatedAccesses {
     if (how == Mode.DISABLED) {
       return false;
     }
-    if (finest && how == Mode.ON && VarState.find(base, slot) == null) {
-      MultiRaceVarState made = new MultiRaceVarState(); // Unpublished, so it needs no lock.
-      step(t, me, made, write);
-      made.record(t, me, site, write);
-      if (VarState.install(base, slot, made) == made) {
-        counters.increment(t, MultiRaceCounts.CHECKED);
-        Stacks.remember(t, site);
-        return false;
-      }
-    }
     MultiRaceUnits units = finest ? null : choice.unitsOf(side, site);
     MultiRaceVarState v =
-        finest ? MultiRaceVarState.of(base, slot) : units.unitOf(Slot.ordinal(slot));
-    boolean isRepeated = how == Mode.ON && me.suspendedEpoch != t.epoch && v.covers(t, write);
-    boolean race = !isRepeated && access(t, me, v, site, write, how);
+        finest ? (MultiRaceVarState) VarState.find(base, slot) : units.unitOf(Slot.ordinal(slot));
+    boolean race = false;
+    if (v == null || how != Mode.ON || me.suspendedEpoch == t.epoch || !v.covers(t, write)) {
+      race =
+          finest
+              ? me.transitions.access(this, t, base, slot, site, write)
+              : accessUnit(t, v, site, write);
+    }
+    if (how == Mode.SUSPENDED) {
+      me.suspendedEpoch = t.epoch;
+      if (race) {
+        t.prior.level = SUSPENDED;
+        t.prior.accuracy = "found where checking is suspended";
+      }
+    }
     if (units != null) {
       cache(t, units, base, slot, side, write);
     }
-    if (race && v.coarse) {
+    if (race && units != null && v.coarse) {
       advise(t, units.splittingSetting(side));
     }
     return race;
@@ -252,38 +258,45 @@ public final class MultiRaceDetector extends RepeatedAccesses {
 
   private MultiRaceVarState location(Object base, long slot, Object side, int site) {
     return finest
-        ? MultiRaceVarState.of(base, slot)
+        ? (VarState.find(base, slot) instanceof MultiRaceVarState v ? v : new MultiRaceVarState())
         : choice.unitsOf(side, site).unitOf(Slot.ordinal(slot));
   }
 
-  /** The first read or first write of a location in a time frame, or any while suspended. */
-  private boolean access(
-      ThreadState t, MultiRaceThread me, MultiRaceVarState v, int site, boolean write, Mode how) {
-    counters.increment(t, MultiRaceCounts.CHECKED);
-    boolean race = false;
-    v.lock();
+  private boolean accessUnit(ThreadState t, MultiRaceVarState unit, int site, boolean write) {
+    boolean race;
+    unit.lock();
     try {
-      if (me.cleans(v)) {
-        v.clearTouches(me);
-        clean(t, v);
-      }
-      boolean violation = step(t, me, v, write);
-      if (v.isEmpty() || settings.reportsAll()) {
-        counters.increment(t, MultiRaceCounts.HISTORY_CHECKED);
-        race = v.hasOthersThan(me) && (djit(t, v, write) || (violation && suspect(t, v, write)));
-      }
-      v.record(t, me, site, write);
+      race = apply(t, unit, site, write);
     } finally {
-      v.unlock();
-    }
-    if (how == Mode.SUSPENDED) {
-      me.suspendedEpoch = t.epoch;
-      if (race) {
-        t.prior.level = SUSPENDED;
-        t.prior.accuracy = "found where checking is suspended";
-      }
+      unit.unlock();
     }
     Stacks.remember(t, site);
+    return race;
+  }
+
+  @Override
+  public SharableState createState() {
+    return new MultiRaceVarState();
+  }
+
+  /** The first read or first write of a location in a time frame, or any while suspended. */
+  @Override
+  public boolean apply(ThreadState t, SharableState state, int site, boolean write) {
+    MultiRaceThread me = MultiRaceThread.of(t);
+    MultiRaceVarState v = (MultiRaceVarState) state;
+    counters.increment(t, MultiRaceCounts.CHECKED);
+    // The thread has passed no barrier since a read in its present time frame.
+    if (!(write && v.covers(t, false)) && me.cleans(v)) {
+      v.clearTouches(me);
+      clean(t, v);
+    }
+    boolean violation = step(t, me, v, write);
+    boolean race = false;
+    if (v.isEmpty() || settings.reportsAll()) {
+      counters.increment(t, MultiRaceCounts.HISTORY_CHECKED);
+      race = v.hasOthersThan(me) && (djit(t, v, write) || (violation && suspect(t, v, write)));
+    }
+    v.record(t, me, site, write);
     return race;
   }
 

@@ -1,5 +1,6 @@
 package dev.redflag.detectors.multirace;
 
+import dev.redflag.detectors.state.Transitions;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
@@ -44,6 +45,9 @@ final class MultiRaceThread {
 
   /** How often both {@link Seats} of an object were taken when the thread needed one. */
   int seatConflicts;
+
+  /** Replaced when the thread ends, because the states of locations keep this object alive. */
+  Transitions transitions = new Transitions();
 
   static MultiRaceThread of(ThreadState t) {
     MultiRaceThread mark = (MultiRaceThread) t.detectorState;

@@ -1,7 +1,7 @@
 package dev.redflag.detectors.multirace;
 
 import dev.redflag.detectors.state.LockSet;
-import dev.redflag.detectors.state.VarState;
+import dev.redflag.detectors.state.SharableState;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.ThreadState;
 
@@ -37,10 +37,15 @@ public final class MultiRaceVarState extends LastAccesses {
   /** Whether the readers lock, which every read access holds, is a candidate. */
   private boolean readersLock = true;
 
-  static MultiRaceVarState of(Object base, long slot) {
-    VarState there = find(base, slot);
-    return (MultiRaceVarState)
-        (there != null ? there : install(base, slot, new MultiRaceVarState()));
+  @Override
+  protected SharableState copy() {
+    MultiRaceVarState copy = new MultiRaceVarState();
+    copy.copyAccesses(this);
+    copy.state = state;
+    copy.owner = owner;
+    copy.candidates = candidates;
+    copy.readersLock = readersLock;
+    return copy;
   }
 
   /** The state of the machine. */

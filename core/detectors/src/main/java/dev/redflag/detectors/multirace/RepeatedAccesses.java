@@ -96,7 +96,7 @@ abstract class RepeatedAccesses extends HappensBeforeDetector implements FastPat
   @Override
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    MultiRaceUnits units = MultiRaceUnits.find(target, site);
+    MultiRaceUnits units = finest ? null : MultiRaceUnits.find(target, site);
     if (hasSuspended || units == null || !units.covers(t, Slot.ordinal(slot), write)) {
       return false;
     }
@@ -110,7 +110,7 @@ abstract class RepeatedAccesses extends HappensBeforeDetector implements FastPat
   @Override
   public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
     int next = from;
-    while (next < to && repeats(t, shadow, next, write)) {
+    while (!finest && next < to && repeats(t, shadow, next, write)) {
       next = unitEnd(shadow, next);
     }
     if (next > from) {

@@ -36,6 +36,17 @@ final class Touches {
     return true;
   }
 
+  /** Adds the entries of another list to this empty one. */
+  void copyFrom(Touches other) {
+    Touches entry = this;
+    for (Touches from = other; from != null; from = from.next) {
+      entry.thread = from.thread;
+      entry.arrivals = from.arrivals;
+      entry.next = from.next == null ? null : new Touches();
+      entry = entry.next;
+    }
+  }
+
   void clear() {
     thread = null;
     next = null;

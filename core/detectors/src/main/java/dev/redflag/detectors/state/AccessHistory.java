@@ -1,6 +1,5 @@
 package dev.redflag.detectors.state;
 
-import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
@@ -8,7 +7,25 @@ import dev.redflag.runtime.thread.ThreadState;
  * an access against it (FastTrack, section 2.2): what BasicVC does at every access and DJIT+ at the
  * first of an epoch.
  */
-public final class AccessHistory extends VarState {
+public final class AccessHistory extends SharableState {
+  private static final AccessHistory NONE = new AccessHistory();
+
+  private static final Transitions.Rule RULE =
+      new Transitions.Rule() {
+        @Override
+        public SharableState createState() {
+          return new AccessHistory();
+        }
+
+        @Override
+        public boolean apply(ThreadState t, SharableState state, int site, boolean write) {
+          AccessHistory x = (AccessHistory) state;
+          boolean race = x.racesWithWrite(t) || (write && x.racesWithRead(t));
+          (write ? x.writes : x.reads).set(t, site);
+          return race;
+        }
+      };
+
   /**
    * Of each thread its last read: {@code R_x} of FastTrack's figure 3, {@code ar_v} of MultiRace's.
    */
@@ -17,10 +34,17 @@ public final class AccessHistory extends VarState {
   /** Of each thread its last write: {@code W_x} and {@code aw_v}. */
   public final AccessVector writes = new AccessVector();
 
-  /** The state of a location, made at its first access. */
+  /** Returns the history of a location, which may be that of others too. */
   public static AccessHistory of(Object base, long slot) {
-    VarState there = find(base, slot);
-    return (AccessHistory) (there != null ? there : install(base, slot, new AccessHistory()));
+    return find(base, slot) instanceof AccessHistory history ? history : NONE;
+  }
+
+  @Override
+  protected SharableState copy() {
+    AccessHistory copy = new AccessHistory();
+    copy.reads.copyFrom(reads);
+    copy.writes.copyFrom(writes);
+    return copy;
   }
 
   @Override
@@ -28,18 +52,12 @@ public final class AccessHistory extends VarState {
     return writes.has(t) || (!write && reads.has(t));
   }
 
-  /** Checks a read and enters it; whether it races, then told in {@code t.prior}. */
-  public boolean read(ThreadState t, int site) {
-    boolean race;
-    lock();
-    try {
-      race = racesWithWrite(t);
-      reads.set(t, site);
-    } finally {
-      unlock();
+  /** Checks and records an access. Returns whether it races, and then sets {@code t.prior}. */
+  public static boolean access(ThreadState t, Object base, long slot, int site, boolean write) {
+    if (t.detectorState == null) {
+      t.detectorState = new Transitions();
     }
-    Stacks.remember(t, site);
-    return race;
+    return ((Transitions) t.detectorState).access(RULE, t, base, slot, site, write);
   }
 
   /** Checks a read without entering it. */
@@ -50,20 +68,6 @@ public final class AccessHistory extends VarState {
     } finally {
       unlock();
     }
-  }
-
-  /** Checks a write and enters it. */
-  public boolean write(ThreadState t, int site) {
-    boolean race;
-    lock();
-    try {
-      race = racesWithWrite(t) || racesWithRead(t);
-      writes.set(t, site);
-    } finally {
-      unlock();
-    }
-    Stacks.remember(t, site);
-    return race;
   }
 
   private boolean racesWithWrite(ThreadState t) {

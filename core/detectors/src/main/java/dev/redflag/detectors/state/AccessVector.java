@@ -89,6 +89,11 @@ public final class AccessVector {
     words = w;
   }
 
+  /** Gives an unpublished, empty vector the entries of another one. */
+  public void copyFrom(AccessVector other) {
+    words = other.words.length == 0 ? EMPTY : other.words.clone();
+  }
+
   /** Gives an unpublished, empty vector its first entry, unless that is zero. */
   public void start(long word) {
     if (word != 0) {

@@ -29,6 +29,11 @@ public abstract class VarState {
     return there == null ? made : (VarState) there;
   }
 
+  /** Replaces the state of a location, unless another thread has done so. */
+  static boolean tryReplace(Object base, long slot, VarState expected, VarState next) {
+    return Memory.U.compareAndSetReference(base, Slot.writeOffset(slot), expected, next);
+  }
+
   /**
    * Returns true if the thread has an access in its present epoch that stands for this one. It is
    * called without the lock.

@@ -32,6 +32,11 @@ public final class ClockCounts {
     enabled = true;
   }
 
+  /** Returns true if the run counts. */
+  public static boolean isEnabled() {
+    return enabled;
+  }
+
   /** Counts a new vector clock of a thread, a sync object or a location. */
   public static void countAllocation() {
     if (enabled) {

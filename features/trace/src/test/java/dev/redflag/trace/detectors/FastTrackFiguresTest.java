@@ -52,34 +52,35 @@ class FastTrackFiguresTest {
   void figure1() {
     Detector djit = new DjitDetector();
     DetachedShadow x = new DetachedShadow(ShadowLayout.REFERENCE, 1, Holds.FIELDS);
-    AccessHistory state = AccessHistory.of(x.base(0), x.slot(0));
+
     threads(4, 8);
     assertClocks(4, 0, 0, 8);
     assertLock(0, 0);
-    assertWrites(state, 0, 0);
+    assertWrites(x, 0, 0);
 
     assertThat(djit.write(t0, x.base(0), x.slot(0), x.side, SITE)).isFalse();
     assertClocks(4, 0, 0, 8);
     assertLock(0, 0);
-    assertWrites(state, 4, 0);
+    assertWrites(x, 4, 0);
 
     djit.release(t0, m, EdgeKind.EXCLUSIVE_LOCK);
     assertClocks(5, 0, 0, 8);
     assertLock(4, 0);
-    assertWrites(state, 4, 0);
+    assertWrites(x, 4, 0);
 
     djit.acquire(t1, m, EdgeKind.EXCLUSIVE_LOCK);
     assertClocks(5, 0, 4, 8);
     assertLock(4, 0);
-    assertWrites(state, 4, 0);
+    assertWrites(x, 4, 0);
 
     assertThat(djit.write(t1, x.base(0), x.slot(0), x.side, SITE)).isFalse();
     assertClocks(5, 0, 4, 8);
     assertLock(4, 0);
-    assertWrites(state, 4, 8);
+    assertWrites(x, 4, 8);
   }
 
-  private static void assertWrites(AccessHistory x, int at0, int at1) {
+  private static void assertWrites(DetachedShadow shadow, int at0, int at1) {
+    AccessHistory x = AccessHistory.of(shadow.base(0), shadow.slot(0));
     assertThat(new int[] {x.writes.clock(0), x.writes.clock(1)}).containsExactly(at0, at1);
   }
 
