@@ -191,7 +191,8 @@ public final class FieldHooks {
   private static boolean tryComplete(
       ThreadState t, Object target, long slot, int site, boolean write) {
     if (!WORDS) {
-      return FAST_PATH.isRedundantField(t, target, slot, write);
+      return FAST_PATH.isRedundantField(t, target, slot, write)
+          || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
     }
     if (HotSites.ON && Passes.has(t, site) && LoneThread.isFarOff(t)) {
       return FAST_PATH.tryStoreField(t, target, slot, site, write);

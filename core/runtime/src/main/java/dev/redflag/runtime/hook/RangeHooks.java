@@ -107,12 +107,12 @@ public final class RangeHooks {
         return;
       }
       for (int i = begin; i < end; i++) {
+        i = DETECTOR.run(t, shadow, i, end, site, write);
         if (WORDS) {
-          i = DETECTOR.run(t, shadow, i, end, site, write);
           i = afterRedundant(t, shadow, i, end, write);
-          if (i == end) {
-            break;
-          }
+        }
+        if (i == end) {
+          break;
         }
         if (check(t, shadow, i, site, write)) {
           Races.element(t, array, i, site, write);

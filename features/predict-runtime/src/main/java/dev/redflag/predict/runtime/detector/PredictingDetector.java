@@ -7,18 +7,21 @@ import dev.redflag.predict.runtime.race.Predictor;
 import dev.redflag.predict.runtime.race.Timeline;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.detector.Capability;
+import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.detector.Loggers;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Slot;
+import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.sync.EdgeKind;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.thread.HeldReads;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * compare-and-set.
  */
 @NullMarked
-public final class PredictingDetector extends HappensBeforeDetector {
+public final class PredictingDetector extends HappensBeforeDetector implements FastPath {
   private final ScheduleTracker tracker;
   private final Predictor predictor;
   private final boolean reportsPredictions;
@@ -112,6 +115,87 @@ public final class PredictingDetector extends HappensBeforeDetector {
     return access(t, base, slot, AccessKind.WRITE, site);
   }
 
+  @Override
+  @ForceInline
+  public boolean isRedundantField(ThreadState t, Object target, long slot, boolean write) {
+    PastAccess history = historyAt(target, slot);
+    return history != null
+        && t.detectorState instanceof ScheduleThread thread
+        && history.covers(thread.timeline(), t.epoch, write ? AccessKind.WRITE : AccessKind.READ);
+  }
+
+  @Override
+  @ForceInline
+  public boolean tryRecordOwnField(
+      ThreadState t, Object target, long slot, int site, boolean write) {
+    return t.detectorState instanceof ScheduleThread thread
+        && PastAccess.isOwnedBy(historyAt(target, slot), thread.timeline())
+        && tryRepeat(t, thread, target, slot, site, write);
+  }
+
+  @Override
+  @ForceInline
+  public boolean tryRecordOwnElement(
+      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
+    if (!(t.detectorState instanceof ScheduleThread thread)
+        || !(shadow.state(index) instanceof PastAccess history)) {
+      return false;
+    }
+    return history.covers(thread.timeline(), t.epoch, write ? AccessKind.WRITE : AccessKind.READ)
+        || tryRepeat(t, thread, shadow.base(index), TableShadow.slot(index), site, write);
+  }
+
+  /** Records an access whose result the thread has cached, unless its stack trace is wanted. */
+  @ForceInline
+  private static boolean tryRepeat(
+      ThreadState t, ScheduleThread thread, Object base, long slot, int site, boolean write) {
+    PastAccess before = historyAt(base, slot);
+    PastAccess after = findCached(t, thread, before, site, write);
+    if (after == null || !Stacks.trySkip(t, site)) {
+      return false;
+    }
+    return Memory.U.compareAndSetReference(base, Slot.writeOffset(slot), before, after);
+  }
+
+  @ForceInline
+  private static @Nullable PastAccess findCached(
+      ThreadState t, ScheduleThread thread, @Nullable PastAccess before, int site, boolean write) {
+    AccessKind kind = write ? AccessKind.WRITE : AccessKind.READ;
+    PastAccess relevant = PastAccess.relevantTo(before, thread.timeline(), kind);
+    return t.heldReads != null
+        ? null
+        : thread.transitions().find(thread.timeline(), relevant, kind, Epoch.at(t.epoch, site));
+  }
+
+  /** Records elements for as long as the thread has cached the results. */
+  @Override
+  public int run(ThreadState t, TableShadow shadow, int from, int to, int site, boolean write) {
+    if (t.isAlone()) {
+      return to;
+    }
+    ScheduleThread thread = tracker.thread(t);
+    AccessKind kind = write ? AccessKind.WRITE : AccessKind.READ;
+    PastAccess before = null;
+    PastAccess after = null;
+    int next = from;
+    for (; next < to && shadow.hasRoom(next); next++) {
+      Object base = shadow.base(next);
+      long slot = TableShadow.slot(next);
+      PastAccess history = historyAt(base, slot);
+      if (after == null || history != before) {
+        before = history;
+        boolean isCovered = history != null && history.covers(thread.timeline(), t.epoch, kind);
+        after = isCovered ? history : findCached(t, thread, history, site, write);
+      }
+      if (after == null
+          || (after != before
+              && !Memory.U.compareAndSetReference(base, Slot.writeOffset(slot), before, after))) {
+        break;
+      }
+    }
+    return next;
+  }
+
   /** Returns whether the access races in this schedule or may race in another. */
   private boolean access(ThreadState t, Object base, long slot, AccessKind kind, int site) {
     if (t.isAlone()) {
@@ -133,10 +217,12 @@ public final class PredictingDetector extends HappensBeforeDetector {
       PastAccess after;
       do {
         before = historyAt(base, slot);
-        after = thread.transitions().find(thread.timeline(), before, kind, word);
+        PastAccess relevant =
+            predictor.isExact() ? before : PastAccess.relevantTo(before, thread.timeline(), kind);
+        after = thread.transitions().find(thread.timeline(), relevant, kind, word);
         if (after == null) {
-          races |= check(t, thread.timeline(), before, kind, site);
-          after = extend(t, thread, before, kind, word, !races);
+          races |= check(t, thread.timeline(), relevant, kind, site);
+          after = extend(t, thread, relevant, kind, word, !races);
         }
       } while (!Memory.U.compareAndSetReference(base, Slot.writeOffset(slot), before, after));
     } catch (RuntimeException | Error e) {

@@ -29,6 +29,9 @@ public final class PastAccess {
   /** The newest write in {@link #older}. */
   final @Nullable PastAccess olderWrite;
 
+  /** The thread of all accesses in the list, if there is only one and they are not atomic. */
+  private final @Nullable Timeline owner;
+
   /** How many more accesses can be added before the list is shortened. */
   final int room;
 
@@ -49,6 +52,8 @@ public final class PastAccess {
     this.older = older;
     this.olderWrite = lastWrite(older);
     this.room = room;
+    boolean isPlain = kind == AccessKind.READ || kind == AccessKind.WRITE;
+    this.owner = (isPlain && (older == null || older.owner == span.thread)) ? span.thread : null;
   }
 
   /** Returns this access in front of another list. */
@@ -61,6 +66,23 @@ public final class PastAccess {
 
   static @Nullable PastAccess lastWrite(@Nullable PastAccess history) {
     return (history == null || history.kind.write) ? history : history.olderWrite;
+  }
+
+  /** Returns true if a history, which may be empty, has only plain accesses of one thread. */
+  public static boolean isOwnedBy(@Nullable PastAccess history, Timeline thread) {
+    return history == null || history.owner == thread;
+  }
+
+  /**
+   * Returns the part of a history that matters to a thread's next access. Outside all critical
+   * sections, a plain write replaces the thread's own accesses, and a plain read its latest reads.
+   */
+  public static @Nullable PastAccess relevantTo(
+      @Nullable PastAccess history, Timeline thread, AccessKind next) {
+    if (!isOwnedBy(history, thread) || thread.held.length > 0) {
+      return history;
+    }
+    return next == AccessKind.WRITE ? null : next == AccessKind.READ ? lastWrite(history) : history;
   }
 
   /** Returns whether a thread made this access in its current span and epoch. */

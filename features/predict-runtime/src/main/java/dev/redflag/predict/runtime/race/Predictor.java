@@ -47,6 +47,11 @@ public final class Predictor {
     histories.exact = false;
   }
 
+  /** Returns true while each access is recorded. */
+  public boolean isExact() {
+    return histories.exact;
+  }
+
   /** Declares that events are missing, so that no further witness can be trusted. */
   public void distrust() {
     complete = false;
