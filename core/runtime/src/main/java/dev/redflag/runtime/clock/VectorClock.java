@@ -90,7 +90,8 @@ public final class VectorClock {
         if (old[thread] == clock) {
           return this;
         }
-        int[] leaf = old.clone();
+        // The copy of the shortest leaf is much cheaper without the call that clone compiles to.
+        int[] leaf = old.length == 4 ? new int[] {old[0], old[1], old[2], old[3]} : old.clone();
         leaf[thread] = clock;
         return new VectorClock(leaf, 0, newMaker);
       }

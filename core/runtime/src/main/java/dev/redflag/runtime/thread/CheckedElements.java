@@ -24,12 +24,15 @@ public final class CheckedElements {
   private static final int HEADER = 2;
 
   /**
-   * The shadow words of a shorter array stay in the processor's cache, so its bits would only add
-   * work. Libraries keep many buffers of up to 32,768 elements.
+   * The shadow words of a shorter array stay in the processor's cache, so its bits pay only in an
+   * epoch with {@link #LONG_EPOCH} repetitions. Libraries keep many buffers of up to 32,768
+   * elements.
    */
   private static final int MIN_LENGTH = 40_000;
 
-  /** The bits of a longer array do not. */
+  private static final int LONG_EPOCH = 1 << 18;
+
+  /** The bits of a longer array do not stay in that cache either. */
   private static final int MAX_LENGTH = 1 << 22;
 
   private CheckedElements() {}
@@ -68,7 +71,8 @@ public final class CheckedElements {
    */
   static int begin(ThreadState t, TableShadow shadow, boolean write) {
     int length = shadow.length();
-    if (length < MIN_LENGTH || length > MAX_LENGTH || ShadowRoom.isShort()) {
+    boolean pays = length >= MIN_LENGTH || t.repetitionsInEpoch >= LONG_EPOCH;
+    if (!pays || length > MAX_LENGTH || ShadowRoom.isShort()) {
       return 0;
     }
     int hash = shadow.hash();

@@ -154,6 +154,8 @@ public final class CheckedRanges {
     boolean isFruitless = to - from <= end(known) - start(known);
     long delay = (isFruitless ? FRUITLESS : 1) * (t.repetitionsUntilSearch + (long) steps);
     if (tryStore(t, shadow, from, to, write) && isFruitless) {
+      t.repetitionsInEpoch = (t.searchEpoch == t.epoch ? t.repetitionsInEpoch : 0) + delay;
+      t.searchEpoch = t.epoch;
       delay += CheckedElements.begin(t, shadow, write);
     }
     t.repetitionsUntilSearch = (int) Math.min(delay, Integer.MAX_VALUE);

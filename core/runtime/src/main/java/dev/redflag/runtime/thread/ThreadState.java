@@ -160,6 +160,11 @@ public final class ThreadState {
   /** The repeated element accesses that pass before the next search for a checked range. */
   int repetitionsUntilSearch = CheckedRanges.FIRST_DELAY;
 
+  /** The epoch of the last fruitless search, and about how many repetitions that epoch has had. */
+  long searchEpoch;
+
+  long repetitionsInEpoch;
+
   /** Sync objects of the monitors taken last. */
   public final SyncCache monitors = new SyncCache(SyncTable.MONITORS);
 
