@@ -61,7 +61,7 @@ public final class ContainerFormat {
   private ContainerFormat() {}
 
   private static int[] crcTable() {
-    int[] table = new int[256];
+    int[] table = new int[4 * 256];
     for (int i = 0; i < 256; i++) {
       int c = i;
       for (int bit = 0; bit < 8; bit++) {
@@ -69,13 +69,24 @@ public final class ContainerFormat {
       }
       table[i] = c;
     }
+    for (int i = 256; i < table.length; i++) { // the same byte, followed by one more zero
+      table[i] = table[table[i - 256] & 0xFF] ^ (table[i - 256] >>> 8);
+    }
     return table;
   }
 
   /** CRC-32 of some bytes, as of {@code java.util.zip.CRC32}, which a hook must not call. */
   public static int crc(byte[] bytes, int from, int to) {
     int c = -1;
-    for (int i = from; i < to; i++) {
+    int i = from;
+    for (; i + 4 <= to; i += 4) { // Four independent lookups are much faster than a chain of four.
+      c =
+          CRC[768 + ((c ^ bytes[i]) & 0xFF)]
+              ^ CRC[512 + (((c >>> 8) ^ bytes[i + 1]) & 0xFF)]
+              ^ CRC[256 + (((c >>> 16) ^ bytes[i + 2]) & 0xFF)]
+              ^ CRC[((c >>> 24) ^ bytes[i + 3]) & 0xFF];
+    }
+    for (; i < to; i++) {
       c = CRC[(c ^ bytes[i]) & 0xFF] ^ c >>> 8;
     }
     return ~c;

@@ -57,7 +57,7 @@ final class RecordedNames {
   }
 
   int thread(ThreadState t) {
-    Numbered n = threads.get(t);
+    Numbered n = threads.entryOf(t);
     if (n.number < 0) {
       n.number = threadCount++;
       out.begin(TraceFormat.DEFINE_THREAD).text(t.name());
@@ -66,7 +66,7 @@ final class RecordedNames {
   }
 
   int sync(SyncObject sync) {
-    Numbered n = syncs.get(sync);
+    Numbered n = syncs.entryOf(sync);
     if (n.number < 0) {
       n.number = syncCount++;
       out.begin(TraceFormat.DEFINE_SYNC).text(sync.name());
@@ -108,7 +108,7 @@ final class RecordedNames {
       return;
     }
     Object owner = SideAccess.owner(side);
-    Numbered n = objects.get(owner);
+    Numbered n = objects.entryOf(owner);
     if (n.number < 0) {
       define(n, LocationKind.FIELD, ofFields, owner.getClass(), 0);
     }
@@ -125,7 +125,7 @@ final class RecordedNames {
   }
 
   private void locateInTable(long slot, TableShadow shadow) {
-    Numbered n = objects.get(shadow);
+    Numbered n = objects.entryOf(shadow);
     if (n.number < 0) {
       define(n, shadow);
     }
