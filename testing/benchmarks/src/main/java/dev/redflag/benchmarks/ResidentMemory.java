@@ -11,6 +11,10 @@ public final class ResidentMemory {
   private ResidentMemory() {}
 
   public static long peakKb(Process process) {
+    return peakKb(process.toHandle());
+  }
+
+  public static long peakKb(ProcessHandle process) {
     return peakKb(Long.toString(process.pid()));
   }
 

@@ -1,6 +1,7 @@
 package dev.redflag.benchmarks.drive;
 
 import dev.redflag.benchmarks.Kernels;
+import dev.redflag.benchmarks.drive.features.FeatureBench;
 import dev.redflag.benchmarks.drive.papers.Paper;
 import dev.redflag.benchmarks.drive.suites.ScanBench;
 import dev.redflag.benchmarks.drive.suites.SuiteBench;
@@ -18,7 +19,7 @@ import java.util.Properties;
 public final class Bench {
   private static final String MODES =
       "--(paper|counts|sampling|hooks|whole|suites|compare|prediction|budget|explore"
-          + "|scan|growth|pauses|recall|profile|windows)";
+          + "|scan|features|growth|pauses|recall|profile|windows)";
 
   /** Measures one program, and prints its lines of a table. */
   interface ProgramTask {
@@ -70,6 +71,7 @@ public final class Bench {
               root,
               CompareBench.takeBuilds(words).stream().map(Path::toAbsolutePath).findFirst(),
               System.out);
+      case "--features" -> FeatureBench.run(words, root, System.out);
       case "--growth" -> GrowthBench.run(root, System.out);
       case "--pauses" -> PauseBench.run(root, System.out);
       case "--recall" -> RecallBench.run(words, root, System.out);

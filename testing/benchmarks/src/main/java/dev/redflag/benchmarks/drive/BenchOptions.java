@@ -105,6 +105,9 @@ public record BenchOptions(
                            traces of N million events (default: 10 and 100)
         --explore          measures instead the schedules per second of 'redflag explore'
         --scan             measures instead 'redflag scan' on 5,000 and 50,000 classes, and SpotBugs
+        --features [NAME...] times instead each feature through the command, the agent, Maven and
+                           Gradle, on a small input and one ten times as large. A name selects a
+                           feature, an interface, or the size 'small'.
         --growth           compares instead time and memory at one and at ten times the size
                            of a program; fails above 15 times
         --pauses           measures instead how long races hold their threads, and the delays of

@@ -48,7 +48,7 @@ public final class CodePairs {
   private CodePairs() {}
 
   /** The file of pairs of a program; it is kept until something is built anew. */
-  static Path file(BenchOptions options, Path root, String program)
+  public static Path file(BenchOptions options, Path root, String program)
       throws IOException, InterruptedException, UsageException, Fork.FailedException {
     Path target = root.resolve("testing/benchmarks/target");
     Path built = target.resolve("bench-built");

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A suite, laid out as after its own build: its classes and tests in directories, and its
  * dependencies in jars.
  */
-record SuiteDirectory(PublicSuite suite, Path path) {
+public record SuiteDirectory(PublicSuite suite, Path path) {
   private static final String TEST_CLASSES = "target/test-classes";
 
   /** Downloads and unpacks a suite below the benchmark module, unless that was done before. */
@@ -40,7 +40,7 @@ record SuiteDirectory(PublicSuite suite, Path path) {
       }
       Files.copy(pom, done);
     }
-    directory.copyLauncher();
+    copyLauncher(path);
     return directory;
   }
 
@@ -104,7 +104,7 @@ record SuiteDirectory(PublicSuite suite, Path path) {
   }
 
   /** Copies the main class alone, so that the suite does not see the benchmark's resources. */
-  private void copyLauncher() throws IOException {
+  public static void copyLauncher(Path path) throws IOException {
     for (Class<?> type : SuiteMain.class.getNestMembers()) {
       String name = type.getName().replace('.', '/') + ".class";
       Path copy = path.resolve("launcher").resolve(name);
