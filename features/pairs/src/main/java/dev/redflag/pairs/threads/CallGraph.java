@@ -15,28 +15,38 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 
-/** Knows which methods each method runs, including static initializers. */
+/**
+ * Knows which methods each method runs, including static initializers. Equal calls are one node
+ * between their callers and their targets, because a large program has thousands of both for a
+ * method such as {@code toString}.
+ */
 @NullMarked
 final class CallGraph {
   private final ClassTable table;
   private final TypeFlow flow;
-  private final Map<MethodCode, Set<MethodCode>> callees = new HashMap<>();
-  private final Map<MethodCode, Set<MethodCode>> callers = new HashMap<>();
+  private final Map<Object, List<Object>> callees = new HashMap<>();
+  private final Map<Object, List<Object>> callers = new HashMap<>();
   private final Map<String, List<MethodCode>> initializers = new HashMap<>();
 
   CallGraph(ClassTable table, TypeFlow flow) {
     this.table = table;
     this.flow = flow;
+    Set<MethodCode.Call> calls = new HashSet<>();
     for (MethodCode method : flow.methods()) {
-      Set<MethodCode> called = findCallees(method);
-      callees.put(method, called);
-      called.forEach(callee -> callers.computeIfAbsent(callee, key -> new HashSet<>()).add(method));
+      addEdges(method, method.calls());
+      addEdges(method, findInitializersRunBy(method));
+      calls.addAll(method.calls());
     }
+    calls.forEach(call -> addEdges(call, calleesOf(call)));
   }
 
-  private Set<MethodCode> findCallees(MethodCode method) {
+  private void addEdges(Object from, Collection<?> targets) {
+    callees.computeIfAbsent(from, key -> new ArrayList<>()).addAll(targets);
+    targets.forEach(to -> callers.computeIfAbsent(to, key -> new ArrayList<>()).add(from));
+  }
+
+  private Set<MethodCode> findInitializersRunBy(MethodCode method) {
     Set<MethodCode> called = new HashSet<>();
-    method.calls().forEach(call -> called.addAll(calleesOf(call)));
     method.created().forEach(name -> called.addAll(initializersOf(name)));
     for (MethodCode.Access access : method.accesses()) {
       if (access.opcode() == Opcodes.GETSTATIC || access.opcode() == Opcodes.PUTSTATIC) {
@@ -83,16 +93,21 @@ final class CallGraph {
   }
 
   private static Set<MethodCode> closure(
-      Collection<MethodCode> roots, Map<MethodCode, Set<MethodCode>> edges) {
-    Set<MethodCode> reached = new HashSet<>(roots);
-    ArrayDeque<MethodCode> work = new ArrayDeque<>(reached);
+      Collection<MethodCode> roots, Map<Object, List<Object>> edges) {
+    Set<MethodCode> methods = new HashSet<>();
+    Set<Object> reached = new HashSet<>(roots);
+    ArrayDeque<Object> work = new ArrayDeque<>(reached);
     while (!work.isEmpty()) {
-      for (MethodCode next : edges.getOrDefault(work.remove(), Set.of())) {
+      Object node = work.remove();
+      if (node instanceof MethodCode method) {
+        methods.add(method);
+      }
+      for (Object next : edges.getOrDefault(node, List.of())) {
         if (reached.add(next)) {
           work.add(next);
         }
       }
     }
-    return reached;
+    return methods;
   }
 }

@@ -90,8 +90,8 @@ record Feature(String name, Input input, String evidence, Map<Via, List<String>>
           command("attach", Input.PROGRAM, "redflag-measurement", "ATTACHED JAVA INPUT"),
           command(
               "fleet",
-              Input.PROGRAM,
-              "redflag-measurement",
+              Input.PROJECT,
+              "(?i)redflag: ",
               Collections.nCopies(4, "REDFLAG run --store run.db -- JAVA INPUT")
                   .toArray(String[]::new)));
 
