@@ -1,5 +1,7 @@
 package dev.redflag.runtime.lone;
 
+import dev.redflag.runtime.detector.Capability;
+import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.Activity;
 import dev.redflag.runtime.thread.Activity.Role;
@@ -108,6 +110,18 @@ public final class LoneThread {
     return restarts;
   }
 
+  /**
+   * Sets whether another thread than the main one skips the locations that have no history. Unlike
+   * in the phase, that can lose races. Returns false if this run's detector needs every access.
+   */
+  public static boolean trySetSkipping(ThreadState t, boolean skips) {
+    if (!isOtherThread(t) || !Detectors.installed().has(Capability.LONE_THREAD)) {
+      return false;
+    }
+    t.setChecks(skips ? ThreadState.CHECKS_HISTORY : ThreadState.CHECKS_ALL);
+    return true;
+  }
+
   /** Ends the phase. */
   static void end() {
     ThreadState t = main;
@@ -125,6 +139,7 @@ public final class LoneThread {
   /** Notes that a thread is about to be started. */
   public static void onStart(ThreadState child) {
     child.activity.role = Role.STARTED;
+    trySetSkipping(Threads.current(), false);
     if (child.virtual) {
       restarts = false; // The JVM wakes the carriers of virtual threads by itself.
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,10 @@ final class Supervision {
   private final Waits waits;
   private final Patience patience;
   private final BooleanSupplier isJudging;
+
+  /** Null if the test has asked for twins, and so for all checks. */
+  private final @Nullable LongLoops loops;
+
   private final long start = now();
   private List<Twin.Stage> stages = List.of(Twin.Stage.SET_UP, Twin.Stage.SET_UP);
   private long stagesSince = start;
@@ -42,12 +47,19 @@ final class Supervision {
   private volatile boolean stopped;
 
   /** Creates the supervision, given what returns the first twin and its present partner. */
-  Supervision(Supplier<List<Twin>> pair, Waits waits, boolean strict, BooleanSupplier isJudging) {
+  Supervision(
+      Supplier<List<Twin>> pair,
+      Waits waits,
+      boolean strict,
+      BooleanSupplier isJudging,
+      IntSupplier reachedMethods,
+      Runnable onLongLoop) {
     this.pair = pair;
     this.waits = waits;
     this.twins = pair.get();
     this.patience = new Patience(strict ? 3 : 1);
     this.isJudging = isJudging;
+    this.loops = strict ? null : new LongLoops(reachedMethods, onLongLoop, start);
   }
 
   /**
@@ -126,6 +138,9 @@ final class Supervision {
     }
     sampled = now;
     Activity seen = activityOf(active);
+    if (loops != null) {
+      loops.update(twins, seen == Activity.COMPUTING && present.contains(Twin.Stage.BODY), now);
+    }
     List<String> reached =
         active.stream().map(twin -> placeOf(twin.worker.getStackTrace())).toList();
     if (seen != activity || !reached.equals(places)) {
