@@ -263,13 +263,7 @@ public final class MultiRaceDetector extends RepeatedAccesses implements Transit
   }
 
   private boolean accessUnit(ThreadState t, MultiRaceVarState unit, int site, boolean write) {
-    boolean race;
-    unit.lock();
-    try {
-      race = apply(t, unit, site, write);
-    } finally {
-      unit.unlock();
-    }
+    boolean race = Transitions.applyInPlace(this, t, unit, site, write);
     Stacks.remember(t, site);
     return race;
   }
@@ -286,7 +280,7 @@ public final class MultiRaceDetector extends RepeatedAccesses implements Transit
     MultiRaceVarState v = (MultiRaceVarState) state;
     counters.increment(t, MultiRaceCounts.CHECKED);
     // The thread has passed no barrier since a read in its present time frame.
-    if (!(write && v.covers(t, false)) && me.cleans(v)) {
+    if (me.arrivals > 0 && !(write && v.covers(t, false)) && me.cleans(v)) {
       v.clearTouches(me);
       clean(t, v);
     }

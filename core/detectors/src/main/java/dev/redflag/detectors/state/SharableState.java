@@ -21,6 +21,11 @@ public abstract class SharableState extends VarState {
   /** Returns an equal, unpublished state. The caller holds the lock. */
   protected abstract SharableState copy();
 
+  /** Returns true if this state stays with its location for good. */
+  final boolean isPrivate() {
+    return sharing == PRIVATE;
+  }
+
   /** Returns true if another location may take this state. */
   final boolean tryShare() {
     if (sharing == UNDECIDED) {

@@ -49,13 +49,38 @@ public final class Transitions {
   @ForceInline
   public boolean access(Rule rule, ThreadState t, Object base, long slot, int site, boolean write) {
     SharableState before = (SharableState) VarState.find(base, slot);
-    SharableState after = findResult(t, before, site, write);
     boolean race = false;
-    if (after == null || !after.tryShare() || !VarState.tryReplace(base, slot, before, after)) {
+    if (before != null && before.isPrivate()) {
+      race = applyInPlace(rule, t, before, site, write);
+    } else if (!tryRepeat(t, base, slot, before, site, write)) {
       race = applyRule(rule, t, base, slot, site, write);
     }
     Stacks.remember(t, site);
     return race;
+  }
+
+  /** Checks and records an access in a state that no other location has. */
+  @ForceInline
+  public static boolean applyInPlace(
+      Rule rule, ThreadState t, SharableState state, int site, boolean write) {
+    state.lock();
+    try {
+      return rule.apply(t, state, site, write);
+    } finally {
+      state.unlock();
+    }
+  }
+
+  @ForceInline
+  private boolean tryRepeat(
+      ThreadState t,
+      Object base,
+      long slot,
+      @Nullable SharableState before,
+      int site,
+      boolean write) {
+    SharableState after = findResult(t, before, site, write);
+    return after != null && after.tryShare() && VarState.tryReplace(base, slot, before, after);
   }
 
   @ForceInline

@@ -97,7 +97,7 @@ public final class TwinLog {
     RunNotices.add(
         Notice.Kind.HINT,
         Printable.of(test)
-            + " repeats its code for seconds. The twins of such a test then check only the variables that were used before. To check all, annotate it with @Twins.");
+            + " repeats its code for seconds. Its twins then check only the variables that were used before, unless it has @Twins.");
   }
 
   synchronized void addDropped(String variable, Ruling drop) {
