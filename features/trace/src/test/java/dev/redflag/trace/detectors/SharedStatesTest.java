@@ -52,7 +52,7 @@ class SharedStatesTest {
         if (i == locksAt) {
           lines.add(thread + "acq " + lock);
         }
-        for (char kind : kinds.toCharArray()) {
+        for (String kind : kinds.split("", kinds.length())) {
           lines.add(thread + kind + " a[" + i + "]");
         }
       }
