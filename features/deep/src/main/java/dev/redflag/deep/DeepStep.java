@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The steps that repeat tests, in their order. The ordinary run and the scan precede them. */
 enum DeepStep {
   REHEARSALS("rehearsals", 3, Option.ROWS, 6, "no repeatable test uses a database"),
-  TWINS("twins", 4, Option.TWINS, 2, "no repeatable test belongs to JUnit or TestNG"),
+  TWINS("twins", 4, Option.TWINS, 2, "no test of JUnit or TestNG is repeatable"),
 
   /** The second pass of twins, which also shares the classes that hold a concurrent collection. */
   SHARING("twins with shared classes", 4, Option.TWINS, 1, null),
