@@ -1,7 +1,5 @@
 package dev.redflag.runtime.lone;
 
-import dev.redflag.runtime.detector.Capability;
-import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.Activity;
 import dev.redflag.runtime.thread.Activity.Role;
@@ -112,10 +110,10 @@ public final class LoneThread {
 
   /**
    * Sets whether another thread than the main one skips the locations that have no history. Unlike
-   * in the phase, that can lose races. Returns false if this run's detector needs every access.
+   * in the phase, that can lose races. Returns false if this run has no phase.
    */
   public static boolean trySetSkipping(ThreadState t, boolean skips) {
-    if (!isOtherThread(t) || !Detectors.installed().has(Capability.LONE_THREAD)) {
+    if (!isOtherThread(t)) {
       return false;
     }
     t.setChecks(skips ? ThreadState.CHECKS_HISTORY : ThreadState.CHECKS_ALL);

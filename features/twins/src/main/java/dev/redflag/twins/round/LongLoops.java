@@ -1,5 +1,9 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.runtime.detector.Capability;
+
+import dev.redflag.runtime.detector.Detectors;
+
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -40,7 +44,8 @@ final class LongLoops {
         hasOtherThreads |= twins.stream().anyMatch(twin -> twin.part.equals(work.test()));
       }
     }
-    boolean limits = isLooping(areComputing && !hasOtherThreads, now);
+    boolean maySkip = Detectors.installed().has(Capability.LONE_THREAD);
+    boolean limits = isLooping(maySkip && areComputing && !hasOtherThreads, now);
     for (ThreadState state : own) {
       if (LoneThread.trySetSkipping(state, limits) && limits && !hasLimited) {
         hasLimited = true;
