@@ -1,9 +1,7 @@
 package dev.redflag.twins.round;
 
 import dev.redflag.runtime.detector.Capability;
-
 import dev.redflag.runtime.detector.Detectors;
-
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
