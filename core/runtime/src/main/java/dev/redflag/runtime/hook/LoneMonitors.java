@@ -38,7 +38,7 @@ public final class LoneMonitors {
 
   /** Releases a monitor that the thread holds, if it needs no entry. */
   public static boolean tryRelease(ThreadState t, Object monitor) {
-    if (!t.isAlone() || LoneThread.isOtherThread(t) || !needsNoEntry(monitor)) {
+    if (!t.isAlone() || !needsNoEntry(monitor)) {
       return false;
     }
     DETECTOR.release(t, SHARED, EdgeKind.EXCLUSIVE_LOCK);

@@ -108,18 +108,6 @@ public final class LoneThread {
     return restarts;
   }
 
-  /**
-   * Sets whether another thread than the main one skips the locations that have no history. Unlike
-   * in the phase, that can lose races. Returns false if this run has no phase.
-   */
-  public static boolean trySetSkipping(ThreadState t, boolean skips) {
-    if (!isOtherThread(t)) {
-      return false;
-    }
-    t.setChecks(skips ? ThreadState.CHECKS_HISTORY : ThreadState.CHECKS_ALL);
-    return true;
-  }
-
   /** Ends the phase. */
   static void end() {
     ThreadState t = main;
@@ -137,7 +125,6 @@ public final class LoneThread {
   /** Notes that a thread is about to be started. */
   public static void onStart(ThreadState child) {
     child.activity.role = Role.STARTED;
-    trySetSkipping(Threads.current(), false);
     if (child.virtual) {
       restarts = false; // The JVM wakes the carriers of virtual threads by itself.
     }

@@ -70,11 +70,9 @@ public final class SettingSites implements ExcusedSites.Rules {
   @Override
   public int[] tagsOf(Site site) {
     boolean isOwnField = site.className().equals(site.fieldOwner());
-    // Such sites are checked element by element, and tests fill large buffers again and again.
-    boolean isElement = site.field() == null;
     boolean isExcused =
         roles.isTest(site.className())
-            ? (!isOwnField && !isElement)
+            ? !isOwnField
             : methods.getOrDefault(site.className(), Set.of()).contains(site.method());
     return isExcused ? new int[] {ExcusedSites.ALWAYS} : new int[0];
   }

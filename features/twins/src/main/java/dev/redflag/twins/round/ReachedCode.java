@@ -30,11 +30,6 @@ final class ReachedCode {
     return visits.twins == BOTH || ++visits.calls >= MAX_CALLS;
   }
 
-  /** Returns the number of methods that a twin has entered. */
-  synchronized int size() {
-    return bySite.size();
-  }
-
   /**
    * Returns true if a twin whose test method has thrown ended before the code under test.
    *

@@ -83,14 +83,7 @@ public final class Round {
     second = new Twin(1, test, twin -> run(twin, other));
     races = preparation.races;
     meetings = new Meetings(first, second, rounds, null);
-    supervision =
-        new Supervision(
-            this::pair,
-            new Waits(rounds.roles),
-            strict,
-            () -> judging,
-            reached::size,
-            () -> rounds.log.addLongLoop(test.name()));
+    supervision = new Supervision(this::pair, new Waits(rounds.roles), strict, () -> judging);
   }
 
   void start() {

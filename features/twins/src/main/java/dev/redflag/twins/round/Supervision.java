@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +30,6 @@ final class Supervision {
   private final Waits waits;
   private final Patience patience;
   private final BooleanSupplier isJudging;
-
-  /** Null if the test has asked for twins, and so for all checks. */
-  private final @Nullable LongLoops loops;
-
   private final long start = now();
   private List<Twin.Stage> stages = List.of(Twin.Stage.SET_UP, Twin.Stage.SET_UP);
   private long stagesSince = start;
@@ -47,19 +42,12 @@ final class Supervision {
   private volatile boolean stopped;
 
   /** Creates the supervision, given what returns the first twin and its present partner. */
-  Supervision(
-      Supplier<List<Twin>> pair,
-      Waits waits,
-      boolean strict,
-      BooleanSupplier isJudging,
-      IntSupplier reachedMethods,
-      Runnable onLongLoop) {
+  Supervision(Supplier<List<Twin>> pair, Waits waits, boolean strict, BooleanSupplier isJudging) {
     this.pair = pair;
     this.waits = waits;
     this.twins = pair.get();
     this.patience = new Patience(strict ? 3 : 1);
     this.isJudging = isJudging;
-    this.loops = strict ? null : new LongLoops(reachedMethods, onLongLoop, start);
   }
 
   /**
@@ -138,9 +126,6 @@ final class Supervision {
     }
     sampled = now;
     Activity seen = activityOf(active);
-    if (loops != null) {
-      loops.update(twins, seen == Activity.COMPUTING && present.contains(Twin.Stage.BODY), now);
-    }
     List<String> reached =
         active.stream().map(twin -> placeOf(twin.worker.getStackTrace())).toList();
     if (seen != activity || !reached.equals(places)) {

@@ -92,14 +92,6 @@ public final class TwinLog {
     return "With twins, only a race fails a test. This test did not finish: " + shown;
   }
 
-  /** Reports a test whose twins have stopped checking their new objects. */
-  void addLongLoop(String test) {
-    RunNotices.add(
-        Notice.Kind.HINT,
-        Printable.of(test)
-            + " repeats its code for seconds. Its twins then check only the variables that were used before, unless it has @Twins.");
-  }
-
   synchronized void addDropped(String variable, Ruling drop) {
     boolean isNew =
         dropped.computeIfAbsent(variable, name -> EnumSet.noneOf(Ruling.class)).add(drop);
