@@ -17,10 +17,12 @@ import org.objectweb.asm.tree.FieldInsnNode;
  * @param thread whether the method keeps the thread state. That pays off if it has a loop or
  *     several accesses.
  * @param inlinesElements whether the fast path of element checks is compiled into the method
+ * @param inlinesReferences whether that includes the elements of arrays of references. C2 turns the
+ *     load of a header into a native call if it sees that such an array is a constant.
  */
 @NullMarked
-public record CachedValues(boolean thread, boolean inlinesElements) {
-  static final CachedValues NONE = new CachedValues(false, false);
+public record CachedValues(boolean thread, boolean inlinesElements, boolean inlinesReferences) {
+  static final CachedValues NONE = new CachedValues(false, false, false);
 
   /** The number of accesses outside loops at which the thread state is worth a local. */
   private static final int MIN_ACCESSES = 2;
@@ -42,10 +44,12 @@ public record CachedValues(boolean thread, boolean inlinesElements) {
     AbstractInsnNode[] code = facts.original;
     boolean[] inLoop = facts.inLoops();
     boolean worthwhile = required;
+    boolean loadsTable = false;
     int elements = 0;
     int accesses = 0;
     for (int i = 0; i < code.length; i++) {
       AbstractInsnNode insn = code[i];
+      loadsTable |= loadsStaticTable(insn);
       boolean isAccess = insn instanceof FieldInsnNode || Elements.isAccess(insn.getOpcode());
       if (!isAccess || withoutHook.contains(insn)) {
         continue;
@@ -61,8 +65,21 @@ public record CachedValues(boolean thread, boolean inlinesElements) {
         worthwhile |= inLoop[i];
       }
     }
+    boolean inlines = elements <= MAX_INLINED_ELEMENTS;
     return new CachedValues(
-        worthwhile || accesses >= MIN_ACCESSES, elements <= MAX_INLINED_ELEMENTS);
+        worthwhile || accesses >= MIN_ACCESSES, inlines, inlines && !loadsTable);
+  }
+
+  private static boolean loadsStaticTable(AbstractInsnNode insn) {
+    return insn instanceof FieldInsnNode field
+        && field.getOpcode() == Opcodes.GETSTATIC
+        && (field.desc.startsWith("[L") || field.desc.startsWith("[["));
+  }
+
+  /** Returns whether the fast path is compiled into the method for an array load or store. */
+  public boolean inlines(int opcode) {
+    boolean isReference = opcode == Opcodes.AALOAD || opcode == Opcodes.AASTORE;
+    return isReference ? inlinesReferences : inlinesElements;
   }
 
   /** Whether the hook of a field access is likely to need the thread state. */

@@ -7,7 +7,6 @@ import static org.objectweb.asm.Opcodes.DUP_X2;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
-import dev.redflag.instrument.flow.Elements;
 import dev.redflag.instrument.optimize.CountedLoop;
 import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.ElementChecks;
@@ -68,7 +67,7 @@ final class ArrayWeaver {
   private static void check(Body body, AbstractInsnNode insn, Emitter at, int site) {
     CountedLoop loop = body.plan.loops().loopOfProgression(insn);
     if (loop == null) {
-      ElementChecks.check(body, at, site, Elements.isStore(insn.getOpcode()));
+      ElementChecks.check(body, at, site, insn.getOpcode());
     } else {
       body.deferCheck(insn, site);
       new ProgressionWeaver(body, loop, insn).advance(at);

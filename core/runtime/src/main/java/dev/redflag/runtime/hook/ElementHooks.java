@@ -36,12 +36,17 @@ public final class ElementHooks {
     }
   }
 
-  /** Checks an array load, given the thread's state. */
-  @DontInline
+  /** Checks an array load, with only the test for a lone thread compiled into the caller. */
+  @ForceInline
   public static void readArray(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, t, false)) {
-      checkElement(array, index, site, t, Moment.READ, false);
+    if (ON && !(AccessChecks.EPOCHS && t.ignoresHistory())) {
+      readArrayOutlined(array, index, site, t);
     }
+  }
+
+  @DontInline
+  private static void readArrayOutlined(Object array, int index, int site, ThreadState t) {
+    readArrayInline(array, index, site, t);
   }
 
   /** Checks an array load, with the test of the checked range compiled into the caller. */
@@ -65,12 +70,17 @@ public final class ElementHooks {
     }
   }
 
-  /** Checks an array store, given the thread's state. */
-  @DontInline
+  /** Checks an array store, with only the test for a lone thread compiled into the caller. */
+  @ForceInline
   public static void writeArray(Object array, int index, int site, ThreadState t) {
-    if (needsCheck(array, index, t, true)) {
-      checkElement(array, index, site, t, Moment.BEFORE_WRITE, true);
+    if (ON && !(AccessChecks.EPOCHS && t.ignoresHistory())) {
+      writeArrayOutlined(array, index, site, t);
     }
+  }
+
+  @DontInline
+  private static void writeArrayOutlined(Object array, int index, int site, ThreadState t) {
+    writeArrayInline(array, index, site, t);
   }
 
   /** Checks an array store, with the test of the checked range compiled into the caller. */
