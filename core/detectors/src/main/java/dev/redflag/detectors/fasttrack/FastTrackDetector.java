@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * FastTrack (Flanagan and Freund, PLDI 2009). It is precise: it reports a variable if and only if
- * the run has a race on it.
+ * the run has a race on it, within the two limits of {@link HotSites}.
  *
  * <p>The algorithm is in {@link FastTrackRules}. This class sends each access to the cheapest path
  * that can handle it:

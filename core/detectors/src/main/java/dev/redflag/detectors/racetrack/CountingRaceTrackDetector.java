@@ -13,6 +13,11 @@ public final class CountingRaceTrackDetector extends RaceTrackDetector {
   }
 
   @Override
+  public boolean ignoresRepeatedRanges() {
+    return false; // so that the accesses are counted
+  }
+
+  @Override
   public boolean isRedundantRead(ThreadState t, long written, long read) {
     return false; // so that the reads are counted
   }

@@ -12,6 +12,7 @@ import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.TableShadow.Holds;
 import dev.redflag.runtime.site.SideAccess;
+import dev.redflag.runtime.thread.CheckedRanges;
 import dev.redflag.runtime.thread.LateTracking;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
@@ -149,6 +150,36 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
             || isRedundant(t, shadow, location, true));
   }
 
+  /** A checked range is a whole array. It ends when the array's state changes, or at a tick. */
+  @Override
+  public boolean ignoresRepeatedRanges() {
+    return true;
+  }
+
+  /** In most states, an access changes the state again, or must be checked with fewer locks. */
+  @Override
+  public boolean recordsEveryAccess() {
+    return false;
+  }
+
+  @Override
+  public boolean staysRedundant(ThreadState t, TableShadow shadow, boolean write) {
+    long[] words = shadow.words(0);
+    return words != null
+        && isWhole(shadow)
+        && (write ? isRedundantWrite(t, words[0], words[1]) : isRedundantRead(t, words[0], 0));
+  }
+
+  @Override
+  public int unitStart(TableShadow shadow, int index) {
+    return 0;
+  }
+
+  @Override
+  public int unitEnd(TableShadow shadow, int index) {
+    return shadow.length();
+  }
+
   /** Returns true for the elements that a refined long array does not track. */
   @ForceInline
   private static boolean isUntracked(long whole, TableShadow shadow, int element) {
@@ -203,7 +234,11 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     }
     long whole = words[0];
     if (!isRefined(whole, shadow)) { // one variable: what holds of an element holds of all
-      return isRedundant(t, shadow, from, write) ? to : from;
+      if (!isRedundant(t, shadow, from, write)) {
+        return from;
+      }
+      CheckedRanges.noteRepetition(t, this, shadow, from, write);
+      return to;
     }
     int i = from;
     while (i < to) {
@@ -349,8 +384,11 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
     boolean single = isSingle(side);
     int raced = single ? RaceTrackEncoding.RACE_DETECTED : RaceTrackEncoding.REFINED;
     Outcome outcome = machine.step(t, me, base, offset, side, site, WHOLE, raced, write);
-    if (outcome == Outcome.FIRST && side instanceof TableShadow shadow && tracksLate()) {
-      LateTracking.charge(t, shadow);
+    if (side instanceof TableShadow shadow) {
+      CheckedRanges.drop(shadow);
+      if (outcome == Outcome.FIRST && tracksLate()) {
+        LateTracking.charge(t, shadow);
+      }
     }
     if (single) { // There is nothing to refine, so a warning has the accuracy of a field's.
       return warn(t, outcome, enterAtObject(t, base, slot, side, site), 0);

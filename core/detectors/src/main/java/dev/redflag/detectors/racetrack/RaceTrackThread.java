@@ -144,6 +144,10 @@ final class RaceTrackThread {
     published = true;
     own().raise(id, known.get(id) + 1, id);
     ticks++;
+    if (thread != null) {
+      thread.releaseClock(); // The checked ranges end with the epoch.
+      thread.useEpoch();
+    }
     begin();
     return known;
   }

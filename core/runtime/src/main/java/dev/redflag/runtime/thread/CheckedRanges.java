@@ -51,6 +51,14 @@ public final class CheckedRanges {
     /** Returns whether a write of an element changes nothing and finds no race. */
     boolean isRedundantWrite(ThreadState t, TableShadow shadow, int location);
 
+    /**
+     * Returns false if a redundant access to an array could stop being so in this epoch, without a
+     * {@link #drop} of its ranges.
+     */
+    default boolean staysRedundant(ThreadState t, TableShadow shadow, boolean write) {
+      return true;
+    }
+
     /** Returns the first of the elements that the detector treats as one with this one. */
     default int unitStart(TableShadow shadow, int index) {
       return index;
@@ -129,6 +137,10 @@ public final class CheckedRanges {
     if (index < 0 || index >= shadow.length() || shadow.hasRaced) {
       return;
     }
+    if (!rules.staysRedundant(t, shadow, write)) {
+      t.repetitionsUntilSearch *= FRUITLESS;
+      return;
+    }
     long known = range(t, shadow.hash(), write);
     int from = rules.unitStart(shadow, index);
     int to = rules.unitEnd(shadow, index);
@@ -159,6 +171,10 @@ public final class CheckedRanges {
       delay += CheckedElements.begin(t, shadow, write);
     }
     t.repetitionsUntilSearch = (int) Math.min(delay, Integer.MAX_VALUE);
+    Memory.U.fullFence(); // A thread that has just dropped the ranges may have missed this one.
+    if (!rules.staysRedundant(t, shadow, write)) {
+      drop(t, shadow);
+    }
   }
 
   /** Adds a range of elements whose accesses the thread has just recorded. */
@@ -213,11 +229,15 @@ public final class CheckedRanges {
     if (shadow.hasCheckedRanges) {
       shadow.hasCheckedRanges = false;
       for (ThreadState thread : Threads.all()) {
-        Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), false), 0);
-        Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), true), 0);
-        CheckedElements.drop(thread, shadow.hash());
+        drop(thread, shadow);
       }
     }
+  }
+
+  private static void drop(ThreadState thread, TableShadow shadow) {
+    Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), false), 0);
+    Memory.U.putLongVolatile(thread.checkedRanges, entry(shadow.hash(), true), 0);
+    CheckedElements.drop(thread, shadow.hash());
   }
 
   @ForceInline

@@ -99,4 +99,27 @@ class CheckedRangesTest {
     }
     assertThat(covered(false)).hasSize(array.length);
   }
+
+  @Test
+  void aRangeThatEndsDuringItsSearchIsNotKept() {
+    FastPath rules =
+        new FastPath() {
+          private boolean hasSearched;
+
+          @Override
+          public boolean isRedundantRead(ThreadState t, TableShadow of, int location) {
+            hasSearched = true;
+            return true;
+          }
+
+          @Override
+          public boolean staysRedundant(ThreadState t, TableShadow of, boolean write) {
+            return !hasSearched;
+          }
+        };
+    for (int i = 0; i < OFTEN; i++) {
+      CheckedRanges.noteRepetition(thread, rules, shadow, 0, false);
+    }
+    assertThat(covered(false)).isEmpty();
+  }
 }
