@@ -84,7 +84,13 @@ public final class Predictor {
   public void send(Timeline thread, Edge edge) {
     closeSpan(thread);
     tick(thread);
-    edge.publish(thread.past());
+    publish(thread, edge);
+  }
+
+  private static void publish(Timeline thread, Edge edge) {
+    VectorClock past = thread.past();
+    edge.publish(past);
+    thread.noteJoined(past);
   }
 
   /** Records the receiving end of a hard edge. */
@@ -181,7 +187,7 @@ public final class Predictor {
     }
     if (hasNews) {
       tick(thread);
-      unobserved.publish(thread.past());
+      publish(thread, unobserved);
       thread.lastUnobserved = thread.index;
     }
   }

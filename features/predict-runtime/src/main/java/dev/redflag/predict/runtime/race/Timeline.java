@@ -24,6 +24,11 @@ public final class Timeline {
   /** What the latest event depends on. The thread's own entry may be out of date. */
   VectorClock others = VectorClock.EMPTY;
 
+  /** The latest clocks that were joined. Most edges are received many times per change. */
+  private VectorClock lastJoined = VectorClock.EMPTY;
+
+  private VectorClock earlierJoined = VectorClock.EMPTY;
+
   /** The open sections. The array is replaced, never changed. */
   Section[] held = Section.NONE;
 
@@ -67,9 +72,21 @@ public final class Timeline {
 
   @SuppressWarnings("ReferenceEquality") // only saves a call
   void dependOn(VectorClock events) {
-    if (events != VectorClock.EMPTY && events != others) {
+    if (events != VectorClock.EMPTY && events != others && !hasJoined(events)) {
       others = others.join(events);
+      noteJoined(events);
     }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // only saves a join
+  private boolean hasJoined(VectorClock events) {
+    return events == lastJoined || events == earlierJoined;
+  }
+
+  /** Notes a set of events on which the thread depends already. */
+  void noteJoined(VectorClock events) {
+    earlierJoined = lastJoined;
+    lastJoined = events;
   }
 
   /** Returns the position in {@link #sections} of the last one acquired up to an index, or -1. */
