@@ -45,7 +45,7 @@ class CommandReferenceTest {
     } else if (command.getCommandName().equals("run")) {
       // Besides the two for help, only the hidden one for the commands of deep is not in the table.
       assertThat(optionsOfAgent(command)).hasSize(command.getCommandSpec().options().size() - 3);
-      page.append("It takes all the [options](options.md).\n\n");
+      page.append("It takes all the [options](options.md) except `--since`.\n\n");
       help = help.replaceFirst("(?s)What to check:.*(?=Exit status:)", "");
     } else if (command.getCommandName().equals("explore")) {
       List<OptionSpec> options = optionsOfAgent(command);

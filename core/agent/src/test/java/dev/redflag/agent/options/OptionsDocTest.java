@@ -34,7 +34,7 @@ class OptionsDocTest {
         also have [`stableRuns`](suppressions.md#baselines),
         [`failOnCandidates`](scan.md#fail-on-new-candidates) and [`skip`](running.md#maven).
 
-        | `redflag run` | agent, file | property | environment | default | what it does |
+        | command | agent, file | property | environment | default | what it does |
         | --- | --- | --- | --- | --- | --- |
         """);
     for (Option option : Option.values()) {
