@@ -88,7 +88,6 @@ class AgentIT {
   /** A thread that is stopped or interrupted within a hook leaves the runtime as it should be. */
   @Test
   @Tag("full")
-  @Tag("gate")
   void goesOnWhereThreadsAreStopped() throws IOException {
     assumeThat(jdk.feature()).as("Thread.stop works").isLessThan(20);
     Path json = folder.resolve("stopped.json");
@@ -121,7 +120,6 @@ class AgentIT {
   @ValueSource(
       strings = {"-XX:-TieredCompilation", "-XX:CompileCommand=quiet", "-Djava.io.tmpdir=absent"})
   @Tag("full")
-  @Tag("gate")
   void theCompilersMayGoWithoutDirectives(String flag) {
     Outcome outcome = watched("verbose").option(flag).run("programs.Directives");
     assertThat(outcome.stdout()).contains("Directive").doesNotContain("redflag");
@@ -440,7 +438,6 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("full")
-  @Tag("gate")
   void worksBesideAnAgentThatAddsMembers(boolean first) {
     String other = "-javaagent:" + System.getProperty("jacoco") + "=output=none";
     ForkedJvm both =
@@ -492,7 +489,6 @@ class AgentIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void theFlightRecorderHasAnEventAFinding() throws IOException {
     Path recording = folder.resolve("run.jfr");
     Path loaded = folder.resolve("loaded.txt");
@@ -516,7 +512,6 @@ class AgentIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void findingsAreToldOverJmxWhereThatIsAskedFor() throws IOException {
     assertThat(watched("mbean").run("programs.Managed").stdout())
         .isEqualTo(
@@ -538,7 +533,6 @@ class AgentIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void anOsgiBundleSeesTheHooks() {
     Outcome outcome =
         plain()

@@ -147,7 +147,6 @@ class DeepIT {
   }
 
   @Test
-  @Tag("gate")
   void requestsInTurnAreNotExplored() throws IOException {
     // No JVM starts in this time, so the answer names every planned test.
     Outcome outcome = redflag("deep --total 1s --twins=false", "Requests");
@@ -158,7 +157,6 @@ class DeepIT {
   }
 
   @Test
-  @Tag("gate")
   void aClassThatNoWorkerCanSetUpIsExploredInPlace() throws IOException {
     Outcome outcome = redflag("deep --seed 1 --twins=false", "SalesOnAFixedPort");
     assertThat(outcome.stderr())

@@ -117,7 +117,6 @@ class SchedulesIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void aTraceWithoutUnobservedCodePredictsNothing() throws IOException {
     launch(Jdk.running(), List.of("run", "--record", file("trace")), "programs.LockOrdered");
     Outcome replay = redflag("replay", "--predict", "--json", file("replay.json"), file("trace"));
@@ -264,7 +263,6 @@ class SchedulesIT {
     "socket, 2000, under the scheduler; the outcome differed",
     "process, 30000, in real time; the outcome differed: exit status 1 instead of 0"
   })
-  @Tag("gate")
   void confirmForcesALostUpdateAndKeepsTheSessionFormat(String variant, String delay, String result)
       throws IOException {
     launch(

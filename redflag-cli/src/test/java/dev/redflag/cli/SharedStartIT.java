@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Twins in the JVM of the rehearsals, in {@code redflag deep}. */
 @Tag("full")
-@Tag("gate")
 class SharedStartIT {
   private static final Path SOURCES = Path.of("src/test/resources/deep").toAbsolutePath();
   private static final Path COMMAND = Path.of("target/redflag-cli.jar").toAbsolutePath();

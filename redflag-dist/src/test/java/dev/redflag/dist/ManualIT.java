@@ -53,7 +53,6 @@ class ManualIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void twinsFindTheFirstRaceWithAnOrdinaryTest() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     Distribution.delete(sample.file("src"));

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs behave as they do without the agent, whichever detector runs. */
 @Tag("full")
-@Tag("gate")
 class EveryModeIT {
   private static final List<String> PROGRAMS =
       List.of("programs.Traces", "programs.Hidden", "programs.model.Proxies", "programs.Behaviour");

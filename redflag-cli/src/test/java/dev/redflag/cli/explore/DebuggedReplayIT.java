@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A debugger stops in both threads of a replayed schedule, which then fails as before. */
 @Tag("full")
-@Tag("gate")
 class DebuggedReplayIT {
   private static final String TEST = "Samples$Noisy";
 

@@ -70,7 +70,6 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("jdks")
-  @Tag("gate")
   void theCommonPoolAndVirtualThreadsAreControlled(Jdk jdk) throws IOException {
     Exploring user = on(jdk);
     assertStatus(user.explore("--seed 1 --schedules 100", "Bugs parallelStream fixed"), 0);
@@ -132,7 +131,6 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"--early-timeouts, sleepAsJoin", "--schedules=3000, randomNumbers"})
-  @Tag("gate")
   void timeoutsClocksAndRandomNumbersReplay(String option, String name) throws IOException {
     Exploring user = on(Jdk.running());
     assertStatus(user.explore("--seed 1 " + option, "Edges " + name), 66);
@@ -144,7 +142,6 @@ class ExploreIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("jdks")
-  @Tag("gate")
   void aSourceFileIsExplored(Jdk jdk) throws IOException {
     Exploring user = new Exploring(jdk, directory, directory);
     Files.copy(Exploring.SOURCES.resolve("Bugs.java"), directory.resolve("Bugs.java"));

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** TestNG reports a test once, however many schedules run in its own JVM. */
 @Tag("full")
-@Tag("gate")
 class TestNgInPlaceIT {
   @TempDir Path classes;
   @TempDir Path directory;

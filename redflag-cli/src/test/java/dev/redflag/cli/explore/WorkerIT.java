@@ -134,7 +134,6 @@ class WorkerIT {
   @Tag("full")
   @ParameterizedTest
   @MethodSource("jdks")
-  @Tag("gate")
   void virtualThreadsCountAsASecondThread(Jdk jdk, @TempDir Path newer) throws IOException {
     assumeTrue(jdk.feature() >= 21);
     for (String name : List.of("programs", "tests", "tests21")) {
@@ -151,7 +150,6 @@ class WorkerIT {
   @Tag("full")
   @ParameterizedTest
   @CsvSource({"'', Samples$FifthRun", "--explore, Samples$SpuriousInTest"})
-  @Tag("gate")
   void aSuspectedFailureNeitherFailsNorEntersABaseline(String options, String className)
       throws IOException {
     assertThat(assertStatus(0, options, className).stderr())
@@ -190,7 +188,6 @@ class WorkerIT {
   @Tag("full")
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  @Tag("gate")
   void aWorkerThatDiesIsNamedAndReplaced() throws IOException {
     assertThat(assertStatus(66, "--schedules 200 --seed 1", "Samples$KillsItsWorker").stderr())
         .contains("was cut off: its JVM ended with status 137");
@@ -207,7 +204,6 @@ class WorkerIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void aSetUpThatFailsInTheWorkerIsNamed() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -220,7 +216,6 @@ class WorkerIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void aFailedSetUpNamesItsRootCause() {
     assertThat(assertStatus(0, "", "Samples$WrapsItsCause").stderr())
         .contains("no context, caused by java.lang.Exception: locked file");
@@ -240,7 +235,6 @@ class WorkerIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void anotherDetectorRunsAMarkedTestOnceAndSaysSo() {
     assertThat(assertStatus(0, "--mode fast", "BackwardsClockTest").stderr())
         .contains("tests with @Explore run only once");

@@ -108,7 +108,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void aRaceOnAKeptConnectionIsStoredWithoutValuesAndCanBeAccepted() throws IOException {
     Outcome found = run("--rows --no-values --session run.session", JUPITER + "Kept");
     assertStatus(found, 66);
@@ -128,7 +127,6 @@ class RowsIT {
 
   @ParameterizedTest
   @MethodSource("dev.redflag.testkit.jvm.Jdk#all")
-  @Tag("gate")
   void aRehearsedCallRunsAsTheSubjectOfJaas(Jdk jdk) throws IOException {
     Outcome outcome = run(jdk, "--rows", JUPITER + "LoggedIn");
     assertStatus(outcome, 66);
@@ -155,7 +153,6 @@ class RowsIT {
         "org.junit.runner.JUnitCore office.DeskTests$OnJunit4",
         "org.testng.TestNG -usedefaultlisteners false -testclass office.DeskTests$OnTestNg"
       })
-  @Tag("gate")
   void aDataRaceIsFoundAndATestThatFailsAfterwardsIsSkipped(String command) throws IOException {
     assertStatus(run("--rows", command), 66);
     assertThat(report().findings())
@@ -167,7 +164,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void aRunWhoseTestsAreAllExcludedRehearsesNothingAndDoesNotPass() throws IOException {
     Outcome outcome =
         run("--rows --not-twinned *Kept", JUPITER + "Excluded -c office.DeskTests$Kept");
@@ -216,7 +212,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void callsOfOneBranchLeaveRehearsalsForAnother() throws IOException {
     assertStatus(run("--rows", DEPOT + "Branching"), 66);
     assertThat(report().rowRaces())
@@ -225,7 +220,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void aHelperOfSeveralTestsIsRehearsedForEachOfThem() throws IOException {
     assertStatus(run("--rows", DEPOT + "Helped"), 66);
     assertThat(report().rowRaces())
@@ -234,7 +228,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void aTestWithoutRehearsalStaysFailedUnlessAnEarlierOneExplainsIt() throws IOException {
     Outcome outcome = run("--rows", DEPOT + "Failing");
 
@@ -291,7 +284,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void aManagerThatIsOnlyLoadedStopsNothing() throws IOException {
     assertStatus(run("--rows --only-project", FEEDS + "WithoutJta"), 66);
     assertThat(report().rowRaces())
@@ -335,7 +327,6 @@ class RowsIT {
 
   @Test
   @Tag("databases")
-  @Tag("gate")
   void copyIsNeverRehearsed(@TempDir Path data) throws IOException {
     try (PostgresServer server = PostgresServer.start(data)) {
       Outcome outcome =

@@ -151,7 +151,6 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void checkThenActsPassTheSameTable() throws IOException {
     Result result = run("--twins --atomicity", "CheckThenActTest");
 
@@ -163,7 +162,6 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void aGreenRunIsBriefAndSaysWhatWasNotShared() throws IOException {
     Result result =
         run("--twins --not-twinned **/OnceTest.java,RacyTest.lazily", "MeterTest InheritingTest");

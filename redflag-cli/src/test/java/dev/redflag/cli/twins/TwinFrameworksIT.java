@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Each framework gives a twin its own test instance, set-up and tear-down, and reports no failure.
  */
 @Tag("full")
-@Tag("gate")
 class TwinFrameworksIT {
   @TempDir Path directory;
 

@@ -157,7 +157,6 @@ class TwinsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void theTwinsOfAnExploredTestFailUnderAScheduleThatReplays() throws IOException {
     Result explored = run("--seed 1 --schedules 200", "ExploredTest");
     assertThat(explored.run().openFailures()).as(explored.stderr()).isNotEmpty();
@@ -175,7 +174,6 @@ class TwinsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void spiesFieldInitializersAndRemovedElementsHideNoRace() throws IOException {
     Result result =
         run(
@@ -195,7 +193,6 @@ class TwinsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void fixturesAreCollectedAndALackOfMemoryOnlySkipsItsTest() throws IOException {
     Result result = run("--twins", "MemoryTest");
 
