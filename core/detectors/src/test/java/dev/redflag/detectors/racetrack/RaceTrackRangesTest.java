@@ -29,9 +29,8 @@ class RaceTrackRangesTest {
 
   @Test
   void theRangeOfAnArrayThatWasTakenOverEndsAtATickButNotAtAnUnlock() {
-    RaceTrackThread me = detector.of(thread);
-    assertThat(isCheckedIn(RaceTrackEncoding.of(RaceTrackEncoding.EXCLUSIVE1, me.id, me.now())))
-        .isTrue();
+    detector.acquire(thread, new SyncObject(), EdgeKind.EXCLUSIVE_LOCK);
+    assertThat(isCheckedIn(thread.ownerState)).isTrue();
 
     detector.release(thread, new SyncObject(), EdgeKind.EXCLUSIVE_LOCK);
     assertThat(CheckedRanges.contains(thread, array, 5, false)).isTrue();
