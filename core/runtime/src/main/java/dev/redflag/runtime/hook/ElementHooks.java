@@ -32,7 +32,7 @@ public final class ElementHooks {
   @ForceInline
   public static void readArray(Object array, int index, int site) {
     if (ON) {
-      readArray(array, index, site, Threads.current());
+      readArrayOutlined(array, index, site, Threads.current());
     }
   }
 
@@ -66,7 +66,7 @@ public final class ElementHooks {
   @ForceInline
   public static void writeArray(Object array, int index, int site) {
     if (ON) {
-      writeArray(array, index, site, Threads.current());
+      writeArrayOutlined(array, index, site, Threads.current());
     }
   }
 
