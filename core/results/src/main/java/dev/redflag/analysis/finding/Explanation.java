@@ -61,6 +61,10 @@ public final class Explanation {
           "in a steered run nothing ordered the two accesses, although a lock may order them in other runs");
       return lines;
     }
+    if (isLocksetWarning(finding)) {
+      lines.add("no lock protects all accesses, but other synchronization may order them");
+      return lines;
+    }
     for (FindingAccess access : List.of(earlier, current)) {
       if (access.synchronization() != null) {
         lines.add("thread \"" + Printable.of(access.thread()) + "\" " + access.synchronization());
@@ -78,6 +82,11 @@ public final class Explanation {
             + "\"; a common lock, a volatile or atomic variable, a thread start or join, a queue or a"
             + " future would create one");
     return lines;
+  }
+
+  /** Returns true if the detector has not shown that the accesses are unordered. */
+  private static boolean isLocksetWarning(Finding finding) {
+    return finding.confidence() != Confidence.PROVED && finding.context().doubt() == null;
   }
 
   private static String held(FindingAccess access) {
@@ -101,6 +110,9 @@ public final class Explanation {
           + (current.locksKnown()
               ? "the second thread holds"
               : earlier.locksKnown() ? "the first thread holds" : "they hold");
+    }
+    if (!earlier.locksKnown() && isLocksetWarning(finding)) {
+      return "the locks of the earlier access were not recorded";
     }
     if (!earlier.locksKnown()) {
       return "no lock or other synchronization connects them (the locks of the earlier one were not recorded)";

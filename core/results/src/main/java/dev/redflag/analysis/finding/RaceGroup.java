@@ -76,6 +76,19 @@ public record RaceGroup(List<Finding> findings) {
         : finding.variable();
   }
 
+  /**
+   * Says what the findings of this one's group share. Objects that no known field holds cannot be
+   * distinguished, so those of one library that one method uses form one group.
+   */
+  public static String commonPartOf(Finding finding) {
+    FindingContext context = finding.context();
+    boolean isGroupedByJar =
+        context.owner() == null && subject(finding).startsWith(context.jar() + " in ");
+    return isGroupedByJar
+        ? "objects of this library that the same method uses"
+        : "the same variable or object";
+  }
+
   private static String firstMethod(Finding finding) {
     String one = NormalizedNames.place(finding.current());
     String other = NormalizedNames.place(finding.earlier());

@@ -383,7 +383,7 @@ public final class FindingText {
       return;
     }
     line("");
-    line("Other races on the same variable or object:");
+    line("Other races on " + RaceGroup.commonPartOf(others.get(0)) + ":");
     for (Finding other : others.subList(0, Math.min(others.size(), OTHER_PAIRS))) {
       line("    " + pair(other) + ", finding " + other.id());
     }

@@ -78,6 +78,13 @@ class ExplanationTest {
   }
 
   @Test
+  void aLocksetWarningDeniesNoSynchronization() {
+    assertThat(explain(false, 3, "ordered in this run", false, locks(), null))
+        .isEqualTo(
+            "Suspected, not proved (ordered in this run): the locks of the earlier access were not recorded.");
+  }
+
+  @Test
   void suspectedAtALevel() {
     assertThat(explain(false, 3, "object level", false, locks(), locks()))
         .isEqualTo("Suspected, not proved (object level): neither thread holds a lock.");

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.Races;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext;
+import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.Owner;
+import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.run.Run;
@@ -61,6 +64,17 @@ class PrintedRacesTest {
     assertThat(RaceGroup.of(List.of(size, keys, elsewhere)))
         .map(RaceGroup::name)
         .containsExactly("a.Parser.pool", "a.Table.x");
+  }
+
+  @Test
+  void objectsOfOneLibraryAreNotCalledTheSame() {
+    SharedObject list = new SharedObject("lib.IntList", "a.Main.run", false);
+    Finding ofLibrary =
+        size.withContext(
+            new FindingContext(Origin.PROJECT, "lib.jar", null, List.of(), list, null));
+
+    assertThat(RaceGroup.commonPartOf(ofLibrary)).startsWith("objects of this library");
+    assertThat(RaceGroup.commonPartOf(size)).isEqualTo("the same variable or object");
   }
 
   @Test
