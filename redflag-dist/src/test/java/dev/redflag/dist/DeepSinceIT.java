@@ -90,7 +90,11 @@ class DeepSinceIT {
     assertThat(project.calls()).containsExactly("adds");
     String report = project.isMaven() ? "target/redflag/" : "build/reports/redflag/";
     assertThat(project.sample.read(report + "answer.md"))
-        .contains("### 2. Proved race: `com.acme.Shop.PRICES`");
+        .containsSubsequence(
+            "This run fails, because ",
+            "### 2. Proved race: `com.acme.Shop.PRICES`",
+            "Fix: ",
+            "### 3. Likely candidate");
     assertThat(project.sample.read(report + "redflag.sarif"))
         .contains("\"redflag-change/\"")
         .doesNotContain("Tickets.last");

@@ -14,7 +14,6 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.text.Description;
 import dev.redflag.report.text.RowText;
 import dev.redflag.runtime.thread.Prefixes;
@@ -188,15 +187,12 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
     if (result instanceof Failure failure && failure.suspected()) {
       sentences.addAll(failure.notes());
-    } else if (result instanceof Failure failure && failure.fix() != null) {
-      sentences.add(Failure.FIX + failure.fix() + ".");
     } else if (result instanceof Finding finding && finding.context().doubt() != null) {
       sentences.add(finding.context().doubt());
     } else if (result instanceof RowRace race && race.doubt() != null) {
       sentences.add("It is only suspected, because " + race.doubt() + ".");
-    }
-    if (result instanceof Candidate candidate) {
-      sentences.add("Fix: " + candidate.fix() + ".");
+    } else if (result.fix() != null) {
+      sentences.add(Failure.FIX + result.fix() + ".");
     }
     if (result.isInTestCode()) {
       sentences.add("Only a test is wrong: main code takes no part in this.");

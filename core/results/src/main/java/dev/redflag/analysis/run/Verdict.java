@@ -37,6 +37,20 @@ public enum Verdict {
     return run.notices().stream().anyMatch(notice -> notice.kind() == kind);
   }
 
+  /** Returns the sentences with which a report says whether a run fails. */
+  public static String describe(Run run, FailurePolicy policy) {
+    Verdict verdict = of(run, policy);
+    if (verdict != CLEAN) {
+      return "This run fails, because " + verdict.reason(run, policy) + ".";
+    }
+    String candidates = " Candidates fail a build only with the option failOnCandidates.";
+    if (run.isScanOnly()) {
+      return "No code ran, and only a run can prove a race." + candidates;
+    }
+    return "This run passes Redflag's check. Nothing that fails it was found in the code that ran and was checked."
+        + (run.openCandidates().isEmpty() ? "" : candidates);
+  }
+
   /** Returns the reason for this verdict, as a clause. */
   public String reason() {
     return reason;

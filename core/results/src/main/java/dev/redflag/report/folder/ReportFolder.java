@@ -3,6 +3,7 @@ package dev.redflag.report.folder;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.run.Verdict;
 import dev.redflag.report.html.HtmlReport;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.junit.JunitReport;
@@ -54,7 +55,7 @@ public final class ReportFolder {
     }
     if (digest != null) {
       try (Writer out = WellFormedWriter.open(folder.resolve(ANSWER))) {
-        out.write(DigestMarkdown.of(digest));
+        out.write(DigestMarkdown.of(Verdict.describe(run, policy), digest));
       }
     } else {
       Files.deleteIfExists(folder.resolve(ANSWER));

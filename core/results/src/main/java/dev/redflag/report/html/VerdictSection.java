@@ -49,15 +49,7 @@ record VerdictSection(Run run, FailurePolicy policy, List<Entry> entries) {
   void write(Html html) throws IOException {
     Verdict verdict = Verdict.of(run, policy);
     html.markup("<p id=\"verdict\"" + (verdict == Verdict.CLEAN ? ">" : " class=\"bad\">"));
-    if (verdict != Verdict.CLEAN) {
-      html.text("This run fails, because " + verdict.reason(run, policy) + ".");
-    } else if (run.isScanOnly()) {
-      html.text(
-          "No code ran, and only a run can prove a race. Candidates fail a build only with the option failOnCandidates.");
-    } else {
-      html.text(
-          "This run passes Redflag's check. Nothing that fails it was found in the code that ran and was checked.");
-    }
+    html.text(Verdict.describe(run, policy));
     html.markup("</p>\n");
     for (Notice notice : run.notices()) {
       if (isFault(notice)) {

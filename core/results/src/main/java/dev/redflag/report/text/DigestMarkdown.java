@@ -17,9 +17,10 @@ public final class DigestMarkdown {
 
   private DigestMarkdown() {}
 
-  /** Returns the page, with the entries first. */
-  public static String of(Digest digest) {
-    StringBuilder out = new StringBuilder("## Redflag\n\n").append(digest.heading()).append("\n\n");
+  /** Returns the page, which starts with the verdict and the entries. */
+  public static String of(String verdict, Digest digest) {
+    StringBuilder out = new StringBuilder("## Redflag\n\n");
+    out.append(verdict).append("\n\n").append(digest.heading()).append("\n\n");
     int number = 1;
     for (Digest.Entry entry : digest.entries()) {
       out.append("### ")

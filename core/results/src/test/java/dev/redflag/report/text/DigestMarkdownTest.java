@@ -23,6 +23,7 @@ class DigestMarkdownTest {
 
     assertThat(
             DigestMarkdown.of(
+                "This run fails, because a data race was found.",
                 new Digest(
                     List.of(entry),
                     List.of(),
@@ -33,6 +34,8 @@ class DigestMarkdownTest {
         .isEqualTo(
             """
             ## Redflag
+
+            This run fails, because a data race was found.
 
             Found, with the strongest evidence first:
 
