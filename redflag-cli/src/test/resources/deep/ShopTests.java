@@ -283,12 +283,14 @@ class ShopTests {
     }
   }
 
-  /** Ends the command that runs it, when it is repeated. */
+  /**
+   * Asks for the end of the command that runs it, when it is repeated. It may not send a signal.
+   */
   static class Impatient {
     @Test
     void interrupts() throws Exception {
       if (!log("interrupts")) {
-        ProcessHandle.current().parent().orElseThrow().destroy();
+        log("stop " + ProcessHandle.current().parent().orElseThrow().pid());
         new Semaphore(0).acquireUninterruptibly();
       }
     }

@@ -14,9 +14,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -278,9 +282,30 @@ class DeepIT {
     assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
   }
 
+  /** Waits until a test logs {@code stop PID}, and signals that process. */
+  private boolean stopOnRequest(WatchService files) throws IOException, InterruptedException {
+    while (true) {
+      WatchKey key = files.take();
+      boolean hasLogged =
+          key.pollEvents().stream().anyMatch(event -> Path.of("calls.txt").equals(event.context()));
+      key.reset();
+      for (String call : hasLogged ? calls() : List.<String>of()) {
+        if (call.startsWith("stop ")) {
+          long pid = Long.parseLong(call.substring("stop ".length()));
+          return ProcessHandle.of(pid).orElseThrow().destroy();
+        }
+      }
+    }
+  }
+
   @Test
   void anInterruptedRunKeepsWhatItHasFoundAndDoesNotPass() throws IOException {
-    Outcome outcome = redflag("deep", "Rentals", "Impatient");
+    Outcome outcome;
+    try (WatchService files = directory.getFileSystem().newWatchService()) {
+      directory.register(files, StandardWatchEventKinds.ENTRY_MODIFY);
+      new Thread(new FutureTask<>(() -> stopOnRequest(files))).start();
+      outcome = redflag("deep", "Rentals", "Impatient");
+    }
 
     assertThat(outcome.status()).as(outcome.stderr()).isNotZero();
     assertThat(report().rowRaces()).hasSize(1);
