@@ -61,6 +61,24 @@ class LeftOut {
     }
   }
 
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+  static class Scratch {
+    static String table = "real";
+
+    @Test
+    @Order(1)
+    void selects() {
+      table = "scratch";
+    }
+
+    @Test
+    @Order(2)
+    void clears() throws Exception {
+      Contexts.log(table);
+      Contexts.count(false);
+    }
+  }
+
   @TestMethodOrder(MethodOrderer.MethodName.class)
   static class OnlyOnce {
     static int runs;

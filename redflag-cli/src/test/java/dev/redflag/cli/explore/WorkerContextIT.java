@@ -26,6 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("full")
 class WorkerContextIT {
+  /** The listener and the set-up methods append to this file, which a repetition may not do. */
+  private static final String WITH_LOG = "--allowed-paths events.log ";
+
   @TempDir static Path classes;
   @TempDir Path directory;
 
@@ -193,7 +196,7 @@ class WorkerContextIT {
   void earlierTestsRunAgainOnlyIfNeededAndNotExcluded() throws IOException {
     assertThat(assertStatus(0, "--explore", "OrderedStepsTest").stderr())
         .contains("explored 1 of 3 tests");
-    assertThat(user().test("", "LeftOut$Steps").stderr())
+    assertThat(user().test(WITH_LOG, "LeftOut$Steps").stderr())
         .contains("d_counts failed after a worker JVM had repeated earlier tests");
     assertThat(Files.readAllLines(directory.resolve("events.log")))
         .contains("worker row")
@@ -201,14 +204,25 @@ class WorkerContextIT {
   }
 
   @Test
+  void aTestThatMayChangeTheUsersDataNeverRunsWithoutTheEarlierOnes() throws IOException {
+    assertStatus(0, WITH_LOG + "--explore --schedules 3", "LeftOut$Scratch");
+    assertThat(Files.readAllLines(directory.resolve("events.log")))
+        .contains("worker scratch")
+        .doesNotContain("worker real");
+  }
+
+  @Test
   void aClassThatNoWorkerCanSetUpIsExploredInPlace() throws IOException {
     assertThat(assertStatus(0, "--seed 1 --for 1m", "-Dfixed=true LeftOut$OnlyOnce").stderr())
         .contains("add --in-place", "option 'for' had no effect");
     assertThat(
-            assertStatus(0, "--in-place --seed 7 --for 1m", "-Dfixed=true LeftOut$OnlyOnce")
+            assertStatus(
+                    0, WITH_LOG + "--in-place --seed 7 --for 1m", "-Dfixed=true LeftOut$OnlyOnce")
                 .stderr())
         .contains("explored 1 of 1 tests", "20 schedules", "with seed 7");
-    assertThat(assertStatus(66, "--explore --in-place --seed 1", "LeftOut$OnlyOnce").stdout())
+    assertThat(
+            assertStatus(66, WITH_LOG + "--explore --in-place --seed 1", "LeftOut$OnlyOnce")
+                .stdout())
         .contains(
             "a_correct() SUCCESSFUL",
             "b_racy() FAILED",
@@ -217,7 +231,9 @@ class WorkerContextIT {
             "e_unrepeatable() SUCCESSFUL");
     assertThat(
             assertStatus(
-                    66, "--replay=" + user().run().failures().get(0).schedule(), "LeftOut$OnlyOnce")
+                    66,
+                    WITH_LOG + "--replay=" + user().run().failures().get(0).schedule(),
+                    "LeftOut$OnlyOnce")
                 .stdout())
         .contains("b_racy() FAILED");
   }
@@ -226,7 +242,7 @@ class WorkerContextIT {
   void classesWithACachedApplicationShareAWorker() throws IOException {
     String names =
         "First Racy TornDown Next Disturbed Plain".replaceAll("\\w+", "Applications\\$$0");
-    Outcome outcome = assertStatus(1, "--explore --schedules 5", names);
+    Outcome outcome = assertStatus(1, WITH_LOG + "--explore --schedules 5", names);
     assertThat(
             outcome
                 .stdout()

@@ -155,6 +155,11 @@ public final class Guard implements TestObserver, OutputListener {
     return isWatching;
   }
 
+  /** Returns true if the user has named a host or a path that repetitions may change. */
+  public boolean allowsUserData() {
+    return !options.twins().allowedHosts().isEmpty() || !options.twins().allowedPaths().isEmpty();
+  }
+
   /** Adds the hooks. They follow the detector's, which then sees classes as in any other run. */
   public void start(Instrumentation instrumentation) {
     if (isWatching) {

@@ -138,10 +138,12 @@ final class ClassWorkers {
 
   /**
    * A test that passes on its own spares the earlier ones. Any other result may be due to their
-   * absence.
+   * absence. If the guard allows the user's data, the earlier tests run first, because one of them
+   * may select the scratch copy.
    */
   private SearchResult search(Job job, Limits limits) throws IOException {
-    if (!job.test.isMarked()
+    if (results.guard().allowsUserData()
+        && !job.test.isMarked()
         && !job.test.node().prerequisites().isEmpty()
         && job.context.omitsEarlier()) {
       close();
