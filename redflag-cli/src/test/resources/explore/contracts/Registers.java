@@ -6,7 +6,7 @@ import javax.management.ObjectName;
 
 /**
  * Does something that fails the second time, and then counts in two threads. Usage: {@code
- * Registers bean|factory|port|file|copy atomic|racy|fixed}.
+ * Registers bean|beans|factory|port|file|copy atomic|racy|fixed}.
  */
 public class Registers {
   public interface StockMBean {}
@@ -22,6 +22,7 @@ public class Registers {
       case "bean" ->
           ManagementFactory.getPlatformMBeanServer()
               .registerMBean(new Stock(), new ObjectName("shop:type=Stock"));
+      case "beans" -> failDifferentlyEachTime();
       case "factory" -> URL.setURLStreamHandlerFactory(protocol -> null);
       case "port" -> listenOnTheSamePort();
       case "copy" -> {
@@ -42,6 +43,17 @@ public class Registers {
     add.run();
     other.join();
     if (count.get() + plain != 2) throw new AssertionError("lost update");
+  }
+
+  /**
+   * Passes its first run in a JVM, and fails its second one at another line than the later ones.
+   */
+  static void failDifferentlyEachTime() throws Exception {
+    var beans = ManagementFactory.getPlatformMBeanServer();
+    int runs = beans.queryNames(new ObjectName("shop:*"), null).size();
+    beans.registerMBean(new Stock(), new ObjectName("shop:run=" + runs));
+    if (runs == 1) throw new IllegalStateException("second run");
+    if (runs > 1) throw new IllegalArgumentException("later run");
   }
 
   static void listenOnTheSamePort() throws Exception {

@@ -143,13 +143,13 @@ class ContractsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bean atomic", "factory racy"})
+  @ValueSource(strings = {"bean atomic", "beans atomic", "factory racy"})
   void aProgramThatCannotBeRepeatedGetsANewJvmPerSchedule(String arguments) throws IOException {
     assertFails("Registers " + arguments, "lost update");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bean", "port", "copy"})
+  @ValueSource(strings = {"bean", "beans", "port", "copy"})
   void aCorrectProgramThatRegistersSomethingPasses(String what) throws IOException {
     assertPasses(user(), "--schedules 3", "Registers " + what + " fixed");
     assertThat(user().tests())

@@ -113,19 +113,22 @@ public final class Investigation {
       }
       raceSchedules.putAll(result.raceSchedules());
       Suspect suspect = result.suspect();
-      // A program's first search gives each schedule a class loader, which a later one does not.
-      boolean loaderMayMatter =
-          test == null && searches == 1 && suspect != null && suspect.passes() == 0;
+      // A program's first search gives each schedule a class loader, and a later one a JVM.
+      boolean jvmMayMatter =
+          test == null
+              && searches == 1
+              && suspect != null
+              && (suspect.passes() == 0 || hasPassedOnlyOnce(suspect));
       boolean mayRestart =
           workers != null
-              && (test != null || loaderMayMatter)
+              && (test != null || jvmMayMatter)
               && !isOverdue()
               && searches < MAX_SEARCHES
               && limits.after(result.test(), List.of()) != null;
       boolean goesOn = result.unfinished();
       if (suspect != null) {
         Set<Fact> facts = factsOf(suspect, result.test(), mayRestart);
-        if (loaderMayMatter) {
+        if (jvmMayMatter) {
           facts.add(Fact.CONTAMINATED);
         }
         total = judge(suspect, facts, total, limits);
@@ -174,11 +177,15 @@ public final class Investigation {
             Fact.FOLLOWS_SCHEDULE,
             suspect.repeats() && (suspect.intact() || suspect.passes() == 0),
             Fact.PASSED_ONLY_ONCE,
-            suspect.passes() == 1 && !suspect.intact());
+            hasPassedOnlyOnce(suspect));
     return facts.entrySet().stream()
         .filter(Map.Entry::getValue)
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Fact.class)));
+  }
+
+  private static boolean hasPassedOnlyOnce(Suspect suspect) {
+    return suspect.passes() == 1 && !suspect.intact();
   }
 
   /** A second schedule is the shrunk one, which has failed again. */
