@@ -78,7 +78,10 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The runtime needs JDK internals, which the release flag would hide: source and target instead. -->
+    <!--
+      The jars run inside users' JVMs and builds, from JDK 17 on. The release flag would hide the JDK
+      internals that the runtime needs, so LinkageIT checks that the jars use nothing newer.
+    -->
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>
     <!-- The addresses in published POMs. They follow from the group id. -->
@@ -88,24 +91,23 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
-    <selenium.version>4.35.0</selenium.version>
-    <json-schema-validator.version>1.5.6</json-schema-validator.version>
+    <selenium.version>4.55.0</selenium.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
     <commons-io.version>2.22.0</commons-io.version>
     <gson.version>2.15.0</gson.version>
+    <!-- The extension must link with JUnit 5, and the tests run their samples on these jars and on JUnit 6. -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <h2.version>2.3.232</h2.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <archunit.version>1.5.1</archunit.version>
+    <h2.version>2.6.260</h2.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- The last Error Prone that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <!-- Newer ones need a newer JDK; what they write is the same. -->
-    <format.version>1.28.0</format.version>
+    <format.version>2.0.0</format.version>
     <!-- The profile "full" runs integration tests on all JDKs, and includes the tests tagged "full". -->
     <jdk.scope>running</jdk.scope>
     <full.excluded>full</full.excluded>
@@ -250,7 +252,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm} -Xbootclasspath/a:${boot.classpath} ${boot.opens} -Xshare:auto -Xlog:disable -Xlog:all=error:stderr</argLine>
             <systemPropertyVariables>
@@ -271,7 +273,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <includes>
@@ -331,7 +333,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -340,7 +342,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <inherited>false</inherited>
         <configuration>
           <java>
@@ -364,8 +366,11 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Building Redflag needs JDK 25 or newer: set JAVA_HOME to one. What it builds runs on JDK 17 and newer.</message>
+                </requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -471,7 +476,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>ossrh</flattenMode>
               <updatePomFile>true</updatePomFile>
@@ -488,7 +493,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals><goal>jar-no-fork</goal></goals>
@@ -661,15 +666,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>format-on-newer-jdk</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <format.version>1.30.0</format.version>
-      </properties>
     </profile>
   </profiles>
 </project>

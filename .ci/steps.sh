@@ -23,6 +23,20 @@ jdk() {
   fi
 }
 
+# Prints the option that runs the tests themselves on the oldest supported JDK.
+on_oldest_jdk() {
+  local home
+  home=$(jdk 17) && echo "-Djvm=$home/bin/java"
+}
+
+# Prints the home directory of this version of Maven.
+maven_home() {
+  [ -x "$tools/apache-maven-$1/bin/mvn" ] ||
+    mvn -B -q -N dependency:unpack -Dartifact="org.apache.maven:apache-maven:$1:tar.gz:bin" \
+      -DoutputDirectory="$tools" -Dmdep.overWriteReleases >&2 || return
+  echo "$tools/apache-maven-$1"
+}
+
 # Prints the command of this version of Gradle.
 gradle_command() {
   install "gradle-$1" bin/gradle --no-deps "gradle=$1" && echo "$tools/gradle-$1/bin/gradle"

@@ -73,6 +73,7 @@
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
+      <!-- Later releases print unrelated text into the output of the tests. -->
       <version>1.9.3</version>
       <scope>test</scope>
     </dependency>
@@ -99,24 +100,24 @@
               <artifactItems>
                 <artifactItem><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><outputDirectory>${frameworks}/h2</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
-                <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.3</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.5</version><outputDirectory>${frameworks}/queues</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.2.2.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version><outputDirectory>${frameworks}/jdbc</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.7</version><outputDirectory>${frameworks}/queues</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jboss.narayana.jta</groupId><artifactId>narayana-jta</artifactId><version>7.3.4.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
                 <artifactItem><groupId>jakarta.transaction</groupId><artifactId>jakarta.transaction-api</artifactId><version>2.0.1</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.1.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.3.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.jboss</groupId><artifactId>jboss-transaction-spi</artifactId><version>8.0.0.Final</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
-                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>2.8</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
-                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>2.8</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
-                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-narayana</artifactId><version>2.8</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
-                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.20.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>opentelemetry.jar</destFileName></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-api</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.agroal</groupId><artifactId>agroal-narayana</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/jta</outputDirectory></artifactItem>
+                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.34.0</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>opentelemetry.jar</destFileName></artifactItem>
                 <artifactItem><groupId>co.elastic.apm</groupId><artifactId>elastic-apm-agent</artifactId><version>1.55.1</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>elastic.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.13</version><classifier>runtime</classifier><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>jacoco.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.aspectj</groupId><artifactId>aspectjweaver</artifactId><version>1.9.24</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>aspectj.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>1.12.0</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.clojure</groupId><artifactId>spec.alpha</artifactId><version>0.5.238</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.clojure</groupId><artifactId>core.specs.alpha</artifactId><version>0.4.74</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
-                <artifactItem><groupId>net.jodah</groupId><artifactId>typetools</artifactId><version>0.6.3</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.modelmapper</groupId><artifactId>modelmapper</artifactId><version>3.2.1</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>0.8.16</version><classifier>runtime</classifier><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>jacoco.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.aspectj</groupId><artifactId>aspectjweaver</artifactId><version>1.9.27</version><outputDirectory>${frameworks}/agents</outputDirectory><destFileName>aspectj.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.clojure</groupId><artifactId>clojure</artifactId><version>1.12.8</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.clojure</groupId><artifactId>spec.alpha</artifactId><version>0.6.249</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.clojure</groupId><artifactId>core.specs.alpha</artifactId><version>0.5.81</version><outputDirectory>${frameworks}/clojure</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.jodah</groupId><artifactId>typetools</artifactId><version>0.7.0</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.modelmapper</groupId><artifactId>modelmapper</artifactId><version>3.2.8</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.openjdk.jol</groupId><artifactId>jol-core</artifactId><version>0.17</version><outputDirectory>${frameworks}/inspecting</outputDirectory></artifactItem>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>3.8.2</version><outputDirectory>${frameworks}/junit3</outputDirectory></artifactItem>
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.5</version><outputDirectory>${frameworks}/junit4-oldest</outputDirectory></artifactItem>
@@ -126,15 +127,15 @@
                 <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>6.1.3</version><outputDirectory>${frameworks}/junit6</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>6.14.3</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.beust</groupId><artifactId>jcommander</artifactId><version>1.72</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>7.11.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>7.13.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.jcommander</groupId><artifactId>jcommander</artifactId><version>1.83</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.junit.support</groupId><artifactId>testng-engine</artifactId><version>1.0.6</version><outputDirectory>${frameworks}/testng-engine</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.20.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-junit-jupiter</artifactId><version>5.20.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
-                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.17.8</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
-                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.17.8</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.3</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.junit.support</groupId><artifactId>testng-engine</artifactId><version>1.1.1</version><outputDirectory>${frameworks}/testng-engine</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.25.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-junit-jupiter</artifactId><version>5.25.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.18</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.18.18</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.objenesis</groupId><artifactId>objenesis</artifactId><version>3.7</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.google.inject</groupId><artifactId>guice</artifactId><version>7.0.0</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>31.0.1-jre</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.1</version><outputDirectory>${frameworks}/guice</outputDirectory></artifactItem>

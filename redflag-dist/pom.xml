@@ -45,6 +45,11 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -93,6 +98,7 @@
             <dist.version>${project.version}</dist.version>
             <dist.maven>${maven.home}</dist.maven>
             <dist.cache>${settings.localRepository}</dist.cache>
+            <dist.h2>${settings.localRepository}/com/h2database/h2/${h2.version}/h2-${h2.version}.jar</dist.h2>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -144,7 +150,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>windows-maven</id>

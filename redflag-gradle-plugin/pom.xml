@@ -34,7 +34,7 @@
     <dependency>
       <groupId>org.codehaus.groovy</groupId>
       <artifactId>groovy</artifactId>
-      <version>3.0.22</version>
+      <version>3.0.25</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -46,12 +46,19 @@ jobs:
     steps:
       - run: |
           apt-get update -qq
-          apt-get install -y -qq ca-certificates git iproute2 maven openjdk-17-jdk procps unzip xz-utils
+          apt-get install -y -qq ca-certificates git iproute2 openjdk-17-jdk procps unzip xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The linter compares its exemptions with release 0.1.0.
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -70,6 +77,9 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: mvn -B -ntp verify

@@ -14,8 +14,8 @@
   <description>The store where the runs of many JVMs meet, and what it has each next one do.</description>
 
   <properties>
-    <flyway.version>13.12.1</flyway.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <flyway.version>13.15.0</flyway.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <excluded>postgresql</excluded>
   </properties>
 

@@ -50,7 +50,7 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <version>${h2.version}</version>
+      <version>2.3.232</version>
     </dependency>
     <dependency>
       <groupId>org.apache.lucene</groupId>

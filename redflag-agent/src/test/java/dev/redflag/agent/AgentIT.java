@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The agent's jar in JVMs of its own, on each JDK that is here. */
 @ParameterizedClass
 @MethodSource("jdks")
-@Tag("newest")
+@Tag("oldest")
 class AgentIT {
   private static final Path PROGRAMS = Path.of("target/test-classes");
   private static final String RULE = "=".repeat(72);

@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scoped values, structured concurrency, stable values and gatherers work in every mode. */
-@Tag("newest")
 class NewestApisIT {
   @TempDir static Path classes;
   @TempDir Path directory;

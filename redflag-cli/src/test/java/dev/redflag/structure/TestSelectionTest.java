@@ -32,7 +32,7 @@ class TestSelectionTest {
           "soak", "profile_tests soak",
           "pairs", "-P pairs");
 
-  private static final Set<String> GATE_TAGS = Set.of("gate", "newest");
+  private static final Set<String> GATE_TAGS = Set.of("gate", "oldest");
 
   /**
    * The properties that enable a test. Nightly parts set the first two. A person sets the others,
@@ -89,7 +89,7 @@ class TestSelectionTest {
   void theGateNamesNoTest() throws IOException {
     assertThat(Files.readString(ROOT.resolve(".ci/run")))
         .doesNotContainPattern("\\b[A-Z]\\w*(IT|Test)\\b|it\\.test")
-        .contains("-Dfull.only=gate", "-Dfull.only=newest");
+        .contains("-Dfull.only=gate", "-Dfull.only=oldest");
   }
 
   @ParameterizedTest

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * verify}.
  */
 @Tag("essential")
+@Tag("oldest")
 class EssentialsIT {
   private static final String LOST_UPDATE =
       Distribution.HOME.resolve("examples/LostUpdate.java").toString();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GuardIT {
   private static final int BACKUPS = 40;
   private static final Path H2 =
-      Path.of(System.getProperty("dist.cache"), "com/h2database/h2/2.3.232/h2-2.3.232.jar");
+      Path.of(System.getProperty("dist.h2"));
 
   private final String tool;
   private final AtomicInteger requests = new AtomicInteger();

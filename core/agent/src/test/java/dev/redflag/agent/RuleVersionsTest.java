@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each JDK has every class, method and point that the built-in rules require of its version. */
-@Tag("newest")
+@Tag("oldest")
 class RuleVersionsTest {
   @Test
   void eachJdkHasWhatTheRulesRequire() throws IOException {

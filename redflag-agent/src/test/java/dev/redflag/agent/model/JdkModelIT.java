@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Programs whose verdict depends on the model of the JDK, on each installed JDK. */
 @ParameterizedClass
 @MethodSource("dev.redflag.testkit.jvm.Jdk#all")
-@Tag("newest")
+@Tag("oldest")
 class JdkModelIT {
   private final Jdk jdk;
   @TempDir Path directory;

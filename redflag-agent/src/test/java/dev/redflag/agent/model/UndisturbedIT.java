@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.redflag.testkit.jvm.ForkedJvm;
 import dev.redflag.testkit.jvm.Jdk;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,7 +13,6 @@ class UndisturbedIT {
   @TempDir Path directory;
 
   @Test
-  @Tag("newest")
   void virtualThreadsThatSpinFinish() {
     for (Jdk jdk : Jdk.all()) {
       if (jdk.feature() >= 21) {

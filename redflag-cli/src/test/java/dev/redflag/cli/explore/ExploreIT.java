@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code redflag explore} on programs, as a user runs it. */
-@Tag("newest")
+@Tag("oldest")
 class ExploreIT {
   @TempDir static Path classes;
   @TempDir Path directory;

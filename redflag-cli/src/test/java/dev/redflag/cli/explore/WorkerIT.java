@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests are explored in worker JVMs, which neither harm other tests nor give a wrong verdict. */
-@Tag("newest")
+@Tag("oldest")
 class WorkerIT {
   @TempDir static Path classes;
   @TempDir Path directory;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * known-gaps.txt} lists those whose verdict is known to be wrong still: their tests are skipped
  * where they would fail, and count among the passing ones where they do not.
  */
-@Tag("newest")
+@Tag("oldest")
 class CorpusIT {
   private static final String SELECTED = System.getProperty("corpus", "");
 

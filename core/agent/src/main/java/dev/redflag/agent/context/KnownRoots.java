@@ -101,6 +101,7 @@ final class KnownRoots {
   }
 
   /** Build tools put a long class path into the manifest of an empty jar. */
+  @SuppressWarnings("deprecation") // The JVM accepts entries that are not valid URIs.
   private static void add(File root) {
     if (!ROOTS.add(root) || !root.isFile()) {
       return;

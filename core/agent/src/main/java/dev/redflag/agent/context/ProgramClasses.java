@@ -38,7 +38,8 @@ final class ProgramClasses {
   private final Map<String, WeakReference<Class<?>>> loaded = new HashMap<>();
 
   private final Map<String, Optional<CodeLocation>> locations = new HashMap<>();
-  private final Map<String, SoftReference<Optional<ParsedClass>>> parsed = new HashMap<>();
+  private final Map<String, SoftReference<ParsedClass>> parsed = new HashMap<>();
+  private final Set<String> unreadable = new HashSet<>();
   private final Map<String, Set<String>> usedFields = new HashMap<>();
   private boolean scanned;
   private int scannedClasses;
@@ -69,13 +70,17 @@ final class ProgramClasses {
 
   /** Returns the class file of a class, or null if it cannot be read. */
   @Nullable ParsedClass classFile(String className) {
-    SoftReference<Optional<ParsedClass>> kept = parsed.get(className);
-    Optional<ParsedClass> known = kept == null ? null : kept.get();
-    if (known == null) {
-      known = Optional.ofNullable(parse(className));
-      parsed.put(className, new SoftReference<>(known));
+    SoftReference<ParsedClass> kept = parsed.get(className);
+    ParsedClass known = kept == null ? null : kept.get();
+    if (known == null && !unreadable.contains(className)) {
+      known = parse(className);
+      if (known == null) {
+        unreadable.add(className);
+      } else {
+        parsed.put(className, new SoftReference<>(known));
+      }
     }
-    return known.orElse(null);
+    return known;
   }
 
   /** Returns the qualified names of the fields that a class accesses, without keeping its code. */

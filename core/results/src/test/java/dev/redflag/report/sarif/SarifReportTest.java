@@ -7,9 +7,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Finding.Confidence;
@@ -54,10 +54,10 @@ class SarifReportTest {
   }
 
   /** The schema as OASIS published it. */
-  private static JsonSchema schema() throws IOException {
+  private static Schema schema() throws IOException {
     ClassLoader loader = SarifReportTest.class.getClassLoader();
     try (InputStream in = loader.getResourceAsStream("schema/sarif-schema-2.1.0.json")) {
-      return JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(in);
+      return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7).getSchema(in);
     }
   }
 

@@ -111,6 +111,7 @@ record ThreadContext(
   }
 
   /** Returns a call that runs as the user that JAAS had authenticated, if there was one. */
+  @SuppressWarnings("removal") // JDK 17 lacks Subject.callAs.
   <T> Supplier<T> asSubject(Supplier<T> call) {
     return subject == null ? call : () -> Subject.doAs(subject, (PrivilegedAction<T>) call::get);
   }
