@@ -16,6 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,12 @@ class ClassCacheIT {
         .toList();
   }
 
+  private static int hits(Outcome outcome) {
+    Matcher count = Pattern.compile("class cache: (\\d+) found").matcher(outcome.stderr());
+    assertThat(count.find()).as(outcome.stderr()).isTrue();
+    return Integer.parseInt(count.group(1));
+  }
+
   private List<Path> entries() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       return files.filter(file -> file.toString().endsWith(".woven")).toList();
@@ -53,7 +61,8 @@ class ClassCacheIT {
     assertThat(expected).hasSizeGreaterThan(6);
     assertThat(entries()).isEmpty();
 
-    assertThat(result(run("verbose"))).isEqualTo(expected);
+    Outcome cold = run("verbose");
+    assertThat(result(cold)).isEqualTo(expected);
     Outcome warm = run("verbose");
     assertThat(result(warm)).isEqualTo(expected);
     assertThat(warm.stderr()).containsPattern("class cache: \\d{2,} found, \\d not found");
@@ -65,7 +74,8 @@ class ClassCacheIT {
     }
     Outcome damaged = run("verbose");
     assertThat(result(damaged)).isEqualTo(expected);
-    assertThat(damaged.stderr()).containsPattern("class cache: \\d found");
+    // A class that is instrumented twice in one run finds the entry that this run has written.
+    assertThat(hits(damaged)).isEqualTo(hits(cold)).isLessThan(hits(warm) / 2);
   }
 
   @Test

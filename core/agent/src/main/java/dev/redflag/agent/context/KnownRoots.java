@@ -6,9 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.util.ArrayList;
-import java.util.Enumeration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +15,7 @@ import java.util.StringTokenizer;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
@@ -79,18 +78,15 @@ final class KnownRoots {
   }
 
   private static Set<String> readPackages(File root) {
-    Set<String> packages = new HashSet<>();
     try (ZipFile jar = new ZipFile(root)) {
-      for (Enumeration<? extends ZipEntry> all = jar.entries(); all.hasMoreElements(); ) {
-        String name = all.nextElement().getName();
-        if (name.endsWith(".class")) {
-          packages.add(directoryOf(name));
-        }
-      }
+      return jar.stream()
+          .map(ZipEntry::getName)
+          .filter(name -> name.endsWith(".class"))
+          .map(KnownRoots::directoryOf)
+          .collect(Collectors.toSet());
     } catch (IOException | IllegalArgumentException e) {
-      packages.clear(); // No class loader can read it either.
+      return Set.of(); // No class loader can read it either.
     }
-    return packages;
   }
 
   private static void addPath(String path) {

@@ -41,7 +41,6 @@ final class ProgramClasses {
   private final Map<String, SoftReference<ParsedClass>> parsed = new HashMap<>();
   private final Set<String> unreadable = new HashSet<>();
   private final Map<String, Set<String>> usedFields = new HashMap<>();
-  private boolean scanned;
   private int scannedClasses;
 
   /** Whether the classes may have changed since the last scan. */
@@ -59,13 +58,9 @@ final class ProgramClasses {
 
   /** Returns where a class was loaded from, or null if it is the JDK's or no longer loaded. */
   @Nullable CodeLocation locationOf(String className) {
-    Optional<CodeLocation> known = locations.get(className);
-    if (known == null) {
-      Class<?> c = find(className);
-      known = c == null ? Optional.empty() : Optional.of(locate(c));
-      locations.put(className, known);
-    }
-    return known.orElse(null);
+    return locations
+        .computeIfAbsent(className, name -> Optional.ofNullable(find(name)).map(this::locate))
+        .orElse(null);
   }
 
   /** Returns the class file of a class, or null if it cannot be read. */
@@ -168,14 +163,12 @@ final class ProgramClasses {
     stale = false;
     loaded.clear();
     Class<?>[] all = instrumentation.getAllLoadedClasses();
-    scannedClasses = all.length;
     for (Class<?> c : all) {
       if (CodeOrigin.isProgram(c) && !c.isArray() && !c.isHidden()) {
         loaded.putIfAbsent(c.getName(), new WeakReference<>(c));
       }
     }
-    if (!scanned) {
-      scanned = true;
+    if (scannedClasses == 0) {
       projectCode.replaceAll(
           output ->
               new BuildLayout.Output(
@@ -185,6 +178,7 @@ final class ProgramClasses {
         projectCode.add(new BuildLayout.Output(jar, null, false));
       }
     }
+    scannedClasses = all.length;
   }
 
   private CodeLocation locate(Class<?> c) {

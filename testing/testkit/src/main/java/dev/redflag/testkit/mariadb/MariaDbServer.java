@@ -73,7 +73,7 @@ public final class MariaDbServer implements AutoCloseable {
 
   /** Returns the JDBC URL of the database {@code test}. */
   public String url() {
-    return "jdbc:mariadb://" + HOST + ":" + port + "/test";
+    return "jdbc:mariadb://" + HOST + ":" + port + "/test?sslMode=disable";
   }
 
   @Override
