@@ -107,7 +107,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <format.version>2.0.0</format.version>
+    <!-- Spotless cannot load 1.37. Version 2 has another layout, and would rewrite the files that are exempt from lint. -->
+    <format.version>1.36.1</format.version>
     <!-- The profile "full" runs integration tests on all JDKs, and includes the tests tagged "full". -->
     <jdk.scope>running</jdk.scope>
     <full.excluded>full</full.excluded>

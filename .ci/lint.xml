@@ -21,7 +21,7 @@
       </pathconvert>
       <echo xmlns:if="ant:if" if:set="@{kind}.files" file="${lint.output}/@{kind}.args">
         -d "${lint.output}/@{kind}" -classpath "${class.path}" -sourcepath ""
-        -encoding UTF-8 -Werror -proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW
+        -source 17 -target 17 -Xlint:-options -encoding UTF-8 -Werror -proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW
         --add-exports=java.base/jdk.internal.access=ALL-UNNAMED
         --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED
         --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED

@@ -34,8 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @MethodSource("dev.redflag.dist.SmallProject#tools")
 class GuardIT {
   private static final int BACKUPS = 40;
-  private static final Path H2 =
-      Path.of(System.getProperty("dist.h2"));
+  private static final Path H2 = Path.of(System.getProperty("dist.h2"));
 
   private final String tool;
   private final AtomicInteger requests = new AtomicInteger();

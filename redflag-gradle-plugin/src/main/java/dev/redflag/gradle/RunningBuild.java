@@ -57,6 +57,7 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
 
   @SuppressWarnings("this-escape") // The callback runs only after a test task has started.
   private final InterimReports interim = new InterimReports(this::writeInterim);
+
   private final List<TestRun> runs = new ArrayList<>();
   private @Nullable ProjectSettings settings;
 

@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,21 +38,21 @@ class LineReaderTest {
       List<Line> clean = lines((first + "\n\nlast\n").getBytes(UTF_8));
       assertThat(clean).extracting(Line::raw).containsExactly(first, "last");
       assertThat(clean).extracting(Line::number).containsExactly(1L, 3L);
-      assertThat(lines(("\ufeff" + text).getBytes(charset))).isEqualTo(clean);
+      assertThat(lines(("\ufeff" + text).getBytes(Charset.forName(charset)))).isEqualTo(clean);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
   void utf16WithoutAByteOrderMarkIsRefused(String charset) {
-    assertThatThrownBy(() -> lines("# a\nb".getBytes(charset)))
+    assertThatThrownBy(() -> lines("# a\nb".getBytes(Charset.forName(charset))))
         .hasMessageContainingAll(
             "f:1: ", "UTF-16 without a byte order mark", "save the file as UTF-8");
   }
 
   @Test
   void anInvalidByteMattersOnlyInTheInterpretedPart() throws IOException {
-    Line line = lines("a b # “geprüft”…".getBytes("windows-1252")).get(0);
+    Line line = lines("a b # “geprüft”…".getBytes(Charset.forName("windows-1252"))).get(0);
     assertThat(line.before(4)).isEqualTo("a b ");
     assertThatThrownBy(() -> line.before(8))
         .hasMessage("f:1: the byte in column 7 is not valid UTF-8; save the file as UTF-8");

@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
       if (some.stream().allMatch(task -> each >= task.shortestSearch())) {
         Map<ClassTask, Long> times = new LinkedHashMap<>();
         some.forEach(task -> times.put(task, each));
-        return times;
+        return Collections.unmodifiableMap(times);
       }
     }
     return Map.of();

@@ -14,6 +14,7 @@ final class Callbacks {
   private Callbacks() {}
 
   /** Returns an object that passes the first argument of each method of this name to a body. */
+  @SuppressWarnings("ReferenceEquality")
   static Object implement(Class<?> type, String name, Body body) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {

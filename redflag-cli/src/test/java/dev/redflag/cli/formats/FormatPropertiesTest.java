@@ -31,6 +31,7 @@ import dev.redflag.trace.std.StdWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,7 +66,9 @@ class FormatPropertiesTest {
   record Saving(String charset, String lineEnd, String padding) {
     Path save(String text, Path to) throws IOException {
       return Files.write(
-          to, ("\ufeff" + text.replace("\n", padding + lineEnd + padding)).getBytes(charset));
+          to,
+          ("\ufeff" + text.replace("\n", padding + lineEnd + padding))
+              .getBytes(Charset.forName(charset)));
     }
   }
 

@@ -34,6 +34,7 @@ final class Snapshot {
   /**
    * Returns the fields that have changed since, as {@code Class.field} or {@code Class.field[]}.
    */
+  @SuppressWarnings("ReferenceEquality")
   Set<String> changes() throws IllegalAccessException {
     Set<String> changed = new TreeSet<>();
     for (Slot slot : slots) {

@@ -114,17 +114,17 @@ final class HolderSearch {
     if (call.getOpcode() != Opcodes.INVOKESTATIC
         && !call.name.equals("<init>")
         && mayHold.test(Type.getObjectType(call.owner))) {
-      depths.add(arguments.length);
-      if (write) {
-        return depths; // A call such as addAll changes its receiver, and only reads its argument.
+      if (write) { // A call such as addAll changes its receiver, and only reads its argument.
+        return List.of(arguments.length);
       }
+      depths.add(arguments.length);
     }
     for (int i = 0; i < arguments.length; i++) {
       if (mayHold.test(arguments[i])) {
         depths.add(arguments.length - 1 - i);
       }
     }
-    return depths;
+    return List.copyOf(depths);
   }
 
   /** Returns true if the line calls a static method of this name. */

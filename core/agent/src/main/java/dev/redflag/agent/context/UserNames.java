@@ -95,14 +95,10 @@ record UserNames(ProgramClasses classes) {
 
   /** If only a generated frame is known, its class still says where the access was. */
   private List<String> stack(List<String> frames) {
-    List<String> written = new ArrayList<>(frames.size());
-    for (String frame : frames) {
-      if (!mayBeGenerated(frame) || !isGenerated(Frames.method(frame))) {
-        written.add(frame);
-      }
-    }
+    List<String> written = new ArrayList<>(frames);
+    written.removeIf(frame -> mayBeGenerated(frame) && isGenerated(Frames.method(frame)));
     if (!written.isEmpty() || frames.isEmpty()) {
-      return written;
+      return List.copyOf(written);
     }
     String type = classes.userClass(Frames.className(frames.get(0)));
     return List.of(type + ".<generated>(Unknown Source)");

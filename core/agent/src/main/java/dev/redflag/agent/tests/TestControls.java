@@ -100,6 +100,7 @@ public final class TestControls {
   }
 
   /** Returns true if Redflag has kept one of some tests from running in full. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean hasStoppedAny(Supplier<List<String>> tests) {
     return observer != TestObserver.NONE
         && tests.get().stream().anyMatch(test -> observer.whyStopped(test) != null);

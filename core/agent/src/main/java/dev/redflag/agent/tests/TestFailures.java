@@ -76,6 +76,7 @@ public final class TestFailures {
   }
 
   /** Adds an observer of all tests. Call this before the instrumentation starts. */
+  @SuppressWarnings("ReferenceEquality")
   public void observe(TestObserver added) {
     observer = observer == TestObserver.NONE ? added : new TestObservers(observer, added);
   }

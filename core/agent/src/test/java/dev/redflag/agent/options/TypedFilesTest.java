@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.happensbefore.RuleSet;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +24,7 @@ class TypedFilesTest {
   @TempDir Path directory;
 
   private Path save(String text, String charset) throws Exception {
-    return Files.write(directory.resolve("typed"), text.getBytes(charset));
+    return Files.write(directory.resolve("typed"), text.getBytes(Charset.forName(charset)));
   }
 
   private static Options argument(String argument) throws OptionException {

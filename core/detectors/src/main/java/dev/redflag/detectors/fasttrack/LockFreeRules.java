@@ -104,6 +104,7 @@ final class LockFreeRules {
    * dropped or copied the old entry.
    */
   @DontInline
+  @SuppressWarnings("ReferenceEquality")
   static boolean tryReadSharedInField(
       ThreadState t,
       Object base,

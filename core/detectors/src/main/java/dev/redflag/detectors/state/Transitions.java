@@ -99,6 +99,7 @@ public final class Transitions {
   }
 
   @DontInline
+  @SuppressWarnings("ReferenceEquality")
   private boolean applyRule(
       Rule rule, ThreadState t, Object base, long slot, int site, boolean write) {
     while (true) {

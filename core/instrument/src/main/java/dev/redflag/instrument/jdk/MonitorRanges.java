@@ -45,6 +45,7 @@ final class MonitorRanges extends MethodNode {
     accept(next);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private @Nullable TryCatchBlockNode blockAfter(AbstractInsnNode enter) {
     for (AbstractInsnNode insn = enter.getNext();
         insn != null && !isMonitorInstruction(insn);

@@ -82,7 +82,7 @@ public final class RuleTargets {
         }
       }
     }
-    return missing;
+    return List.copyOf(missing);
   }
 
   /** Reads the code only of those methods in which a rule names a point. */

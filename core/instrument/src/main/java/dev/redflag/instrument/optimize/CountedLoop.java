@@ -50,6 +50,7 @@ public record CountedLoop(
    * @param write whether the access is a store
    * @param ordinal the position among the accesses of an iteration, starting at 1
    */
+  @SuppressWarnings("ReferenceEquality")
   public record Access(
       AbstractInsnNode insn,
       int array,

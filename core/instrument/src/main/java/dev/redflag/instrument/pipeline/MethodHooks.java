@@ -267,6 +267,7 @@ public final class MethodHooks {
    * Makes the handlers that release a monitor cover a hook exactly if the monitor is held there.
    * HotSpot compiles no method that could release it twice, or not at all.
    */
+  @SuppressWarnings("ReferenceEquality")
   private static LabelNode moveRanges(MethodNode copy, AbstractInsnNode insn) {
     LabelNode boundary = new LabelNode();
     boolean enters = insn.getOpcode() == Opcodes.MONITORENTER;

@@ -57,7 +57,7 @@ public final class DeclaredFacts {
         left.addAll(outlines.outsideJdk(type).annotations);
       }
     }
-    return facts;
+    return Collections.unmodifiableSet(facts);
   }
 
   private static List<String> enumsIn(List<Object> values) {

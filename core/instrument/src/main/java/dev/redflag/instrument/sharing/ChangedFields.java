@@ -68,7 +68,7 @@ final class ChangedFields {
         }
       }
     }
-    return fields;
+    return List.copyOf(fields);
   }
 
   private static boolean isOwnField(CodeStep access, String owner) {

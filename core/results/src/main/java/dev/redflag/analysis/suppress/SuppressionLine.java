@@ -59,6 +59,6 @@ final class SuppressionLine {
       }
       names.add(name);
     }
-    return names;
+    return List.copyOf(names);
   }
 }

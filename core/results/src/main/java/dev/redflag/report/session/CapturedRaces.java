@@ -132,7 +132,7 @@ public final class CapturedRaces {
     } catch (NoSuchElementException | IllegalArgumentException e) {
       // The JVM was killed while it wrote the last race, or the disk was full.
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   /** Reads the texts in the order in which {@link #encode} writes them. */

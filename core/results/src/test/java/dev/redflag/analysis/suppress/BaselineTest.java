@@ -10,6 +10,7 @@ import dev.redflag.analysis.Races;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +88,11 @@ class BaselineTest {
   @ValueSource(strings = {"UTF-8", "windows-1252", "UTF-16", "x-UTF-16LE-BOM", "X-UTF-32LE-BOM"})
   void aFileIsExtendedInItsEncoding(String encoding, @TempDir Path directory) throws IOException {
     String existing = "# caf\u00e9\r\nField a.Old.x";
-    Path file = Files.write(directory.resolve("known.txt"), existing.getBytes(encoding));
+    Path file =
+        Files.write(directory.resolve("known.txt"), existing.getBytes(Charset.forName(encoding)));
     Baseline.extend(file, List.of(Races.onField("a.B.f", "a.B.get", "a.B.put")));
-    assertThat(file).hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(encoding));
+    assertThat(file)
+        .hasBinaryContent((existing + "\r\nField a.B.f\r\n").getBytes(Charset.forName(encoding)));
   }
 
   @Test

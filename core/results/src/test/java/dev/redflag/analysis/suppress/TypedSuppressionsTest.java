@@ -7,6 +7,7 @@ import dev.redflag.analysis.Samples;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingNames;
 import dev.redflag.analysis.finding.Findings;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,8 @@ class TypedSuppressionsTest {
 
   private Suppressions read(String text, String charset) throws Exception {
     return Suppressions.read(
-        List.of(Files.write(directory.resolve("known.txt"), text.getBytes(charset))));
+        List.of(
+            Files.write(directory.resolve("known.txt"), text.getBytes(Charset.forName(charset)))));
   }
 
   @ParameterizedTest

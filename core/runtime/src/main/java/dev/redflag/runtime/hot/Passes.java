@@ -58,6 +58,7 @@ public final class Passes {
     return true;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static void grant(ThreadState t, int site) {
     HotState state = t.hot;
     long[] granted = state.grantedPasses;

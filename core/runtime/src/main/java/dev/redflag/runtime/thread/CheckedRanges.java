@@ -178,6 +178,7 @@ public final class CheckedRanges {
   }
 
   /** Adds a range of elements whose accesses the thread has just recorded. */
+  @SuppressWarnings("ReferenceEquality")
   public static void add(ThreadState t, TableShadow shadow, int from, int to, boolean write) {
     if (t.checkedRanges == NONE && t.repetitionsUntilSearch > 0) {
       t.repetitionsUntilSearch--;
@@ -187,6 +188,7 @@ public final class CheckedRanges {
   }
 
   /** Returns false if the thread can cache no accesses now. */
+  @SuppressWarnings("ReferenceEquality")
   private static boolean tryStore(
       ThreadState t, TableShadow shadow, int from, int to, boolean write) {
     if (!t.epochUsed || (t.checkedRanges == NONE && !tryCreateTable(t))) {

@@ -56,7 +56,7 @@ final class JdkState {
   }
 
   /** The program's security manager may forbid its own removal. */
-  @SuppressWarnings("removal")
+  @SuppressWarnings({"removal", "ReferenceEquality"})
   private void resetSecurityManager() {
     if (System.getSecurityManager() != securityManager) {
       long offset = U.objectFieldOffset(System.class, "security");

@@ -71,7 +71,8 @@ public final class ScheduleLoader extends ClassLoader {
 
     private static boolean isPlatformClass(String name) {
       try {
-        return Class.forName(name, false, getPlatformClassLoader()) != null;
+        Class.forName(name, false, getPlatformClassLoader());
+        return true;
       } catch (ClassNotFoundException e) {
         return false;
       }
@@ -130,6 +131,7 @@ public final class ScheduleLoader extends ClassLoader {
   }
 
   /** Notes that another loader defines a class outside the JDK. */
+  @SuppressWarnings("ReferenceEquality")
   public static void onDefinition(ClassLoader loader, String name) {
     if (copied == null) {
       LOADED_EARLY.add(name);

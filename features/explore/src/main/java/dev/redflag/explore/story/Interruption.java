@@ -55,6 +55,7 @@ record Interruption(Trace trace, List<Integer> before, List<Integer> between, Li
   }
 
   /** Returns the steps of the other threads that use the same object or variable as a step. */
+  @SuppressWarnings("ReferenceEquality")
   List<Integer> conflictsWith(int own) {
     Object target = trace.target(own);
     return between.stream()

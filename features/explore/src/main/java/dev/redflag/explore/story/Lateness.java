@@ -63,6 +63,7 @@ public record Lateness(Decision stalled, long millis, EarlyWakeUp last) {
   }
 
   /** Returns true if the thread stalls between a read and a write, and another writes meanwhile. */
+  @SuppressWarnings("ReferenceEquality")
   private boolean splitsAnUpdate(Trace trace) {
     List<Decision> steps = trace.steps();
     int check = last.step() - 1;

@@ -29,6 +29,7 @@ record LostWakeUp(Kind kind, Decision waiter, Decision cause) {
   private record Signal(int step, boolean all) {}
 
   /** Returns the lost wake-up of a blocked thread, if the trace shows one. */
+  @SuppressWarnings("ReferenceEquality")
   static @Nullable LostWakeUp of(Trace trace, Stuck stuck, List<Stuck> all) {
     Object awaited = stuck.awaited();
     boolean onMonitor = stuck.kind() == Stuck.Kind.WAIT && !(awaited instanceof Thread);
@@ -67,6 +68,7 @@ record LostWakeUp(Kind kind, Decision waiter, Decision cause) {
         .orElse(null);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static @Nullable Signal lastSignal(Trace trace, Object awaited) {
     Signal last = null;
     for (Trace.Notification each : trace.notifications()) {

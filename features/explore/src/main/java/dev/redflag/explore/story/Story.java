@@ -179,6 +179,7 @@ public final class Story {
   }
 
   /** An episode matters if it uses the object, the line or the library of the preempted thread. */
+  @SuppressWarnings("ReferenceEquality")
   private static int relevance(Episode episode, List<Episode> neighbours) {
     int relevance = 0;
     Point site = episode.step().site();

@@ -3,6 +3,7 @@ package dev.redflag.pairs.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.site.SiteName;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,7 @@ class TypedPairsTest {
   @TempDir Path directory;
 
   private Path save(String text, String charset) throws Exception {
-    return Files.write(directory.resolve("typed"), text.getBytes(charset));
+    return Files.write(directory.resolve("typed"), text.getBytes(Charset.forName(charset)));
   }
 
   private static String untidy(String text) {

@@ -80,6 +80,6 @@ final class OptimisticReads implements ConflictExcuse {
         }
       }
     }
-    return found;
+    return Set.copyOf(found);
   }
 }

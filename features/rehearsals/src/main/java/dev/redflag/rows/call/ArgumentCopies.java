@@ -140,6 +140,7 @@ final class ArgumentCopies {
         || HashSet.class.isAssignableFrom(type);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean isData(Object value) {
     String name = value.getClass().getName();
     if (Proxies.isMockOrSpy(value) || roles.isTest(name)) {

@@ -67,7 +67,7 @@ record Difference(
         }
       }
     }
-    return differences;
+    return List.copyOf(differences);
   }
 
   /** What one call, and each execution, has done to a table. */

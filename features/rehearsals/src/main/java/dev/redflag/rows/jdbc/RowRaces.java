@@ -217,6 +217,6 @@ record RowRaces(Execution overlap, Execution again, Execution serial, boolean sh
         steps.add(step);
       }
     }
-    return steps;
+    return List.copyOf(steps);
   }
 }

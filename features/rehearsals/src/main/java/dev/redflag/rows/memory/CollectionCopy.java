@@ -69,7 +69,7 @@ final class CollectionCopy {
       } else if (container instanceof Map<?, ?> map) {
         List<@Nullable Object> content = new ArrayList<>(contentOf(map.keySet()));
         content.addAll(contentOf(map.values()));
-        return content;
+        return Collections.unmodifiableList(content);
       }
       return container instanceof Collection<?> elements
           ? Arrays.asList(elements.toArray())

@@ -83,6 +83,7 @@ class H2RehearsalTest extends RehearsalContract {
   }
 
   @Test
+  @SuppressWarnings("JUnitMethodInvoked") // The same test, on another database.
   void aDatabaseWithoutRulesOfItsOwnKeepsTheTransactionOfTheTestToo() throws SQLException {
     url = "jdbc:hsqldb:mem:rehearsals;hsqldb.tx=mvcc";
     try {

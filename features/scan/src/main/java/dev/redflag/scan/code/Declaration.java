@@ -66,6 +66,7 @@ public abstract class Declaration {
 
   /** Declarations are hot keys, and the inherited method is slow without the optimizing JIT. */
   @Override
+  @SuppressWarnings("EqualsHashCode") // Equality stays identity.
   public final int hashCode() {
     return hash;
   }

@@ -7,6 +7,7 @@ import dev.redflag.trace.event.Names;
 import dev.redflag.trace.event.Trace;
 import dev.redflag.trace.std.StdWriter.Encoding;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,9 @@ class TypedStdTest {
       })
   void readsLikeACleanFile(String text, @TempDir Path directory) throws IOException {
     for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM")) {
-      Trace trace = StdReader.read(Files.write(directory.resolve("t"), text.getBytes(charset)));
+      Trace trace =
+          StdReader.read(
+              Files.write(directory.resolve("t"), text.getBytes(Charset.forName(charset))));
       assertThat(StdWriter.write(trace, Encoding.EXACT)).isEqualTo(CLEAN);
     }
   }

@@ -60,6 +60,7 @@ final class Instances {
    * Returns the instance that a twin is to use in place of one that it has obtained. The twins' nth
    * objects of one class at one site correspond, and the one that was obtained first is used.
    */
+  @SuppressWarnings("ReferenceEquality")
   synchronized Offer choose(int twin, int site, Offer own) {
     Object object = own.instance;
     Offer known = agreed.get(object);

@@ -74,6 +74,7 @@ public final class TestFrameworks implements Feature, TestListener {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public @Nullable Object intercept(
       @Nullable Object value, String name, Object receiver, @Nullable Object[] arguments)
       throws Throwable {

@@ -48,6 +48,7 @@ public final class FailureHooks {
   }
 
   /** Runs when an exception reaches a thread group, so the thread has no handler of its own. */
+  @SuppressWarnings("ReferenceEquality")
   public static void onUncaught(Throwable error) {
     ProgramThread me = ProgramThreads.current();
     boolean stopped = error.getClass().getName().equals("java.lang.ThreadDeath"); // an orderly end

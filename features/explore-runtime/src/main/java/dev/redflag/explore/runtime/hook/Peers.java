@@ -118,6 +118,7 @@ public final class Peers {
    *
    * @param awaited a descriptor, or the number of a selector, which may watch any socket
    */
+  @SuppressWarnings("ReferenceEquality")
   static boolean listens(Object awaited) {
     for (int i = 0; i < LISTENERS.size(); i++) {
       Object listener = LISTENERS.get(i).get();

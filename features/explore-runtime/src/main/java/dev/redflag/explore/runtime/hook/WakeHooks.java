@@ -122,6 +122,7 @@ public final class WakeHooks {
    * @return true if a controlled thread is in the monitor's real wait. Its turn begins with a real
    *     {@code notifyAll}, which also reaches the waiters that the model does not know.
    */
+  @SuppressWarnings("ReferenceEquality")
   static boolean tryNotify(Object monitor, boolean all, @Nullable ProgramThread me) {
     Scheduler scheduler = Turns.active();
     if (scheduler == null) {

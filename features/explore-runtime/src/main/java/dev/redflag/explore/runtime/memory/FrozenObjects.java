@@ -88,6 +88,7 @@ final class FrozenObjects {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isAmong(@Nullable Object object, List<Object> objects) {
     for (int i = 0; i < objects.size(); i++) {
       if (objects.get(i) == object) {

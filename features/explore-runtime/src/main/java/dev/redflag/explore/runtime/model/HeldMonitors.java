@@ -59,6 +59,7 @@ public final class HeldMonitors {
     return pinnedAt > 0;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public boolean contains(Object monitor) {
     @Nullable Object[] held = monitors;
     for (int i = Math.min(depth, held.length) - 1; i >= 0; i--) {

@@ -57,6 +57,7 @@ public final class LockSites {
     note(me, monitor, true, point);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void note(ProgramThread me, Object lock, boolean isMonitor, Point point) {
     int free = -1;
     Entry found = null;

@@ -67,6 +67,7 @@ public final class LoopCycle {
    * @param reference the loop's variable of a reference type, if it has one
    * @param variables a hash of its other variables
    */
+  @SuppressWarnings("ReferenceEquality")
   public void onIteration(int loop, @Nullable Object reference, long variables) {
     select(loop);
     long numbers = Dice.mix(variables) + stored;

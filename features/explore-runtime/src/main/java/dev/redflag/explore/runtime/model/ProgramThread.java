@@ -271,6 +271,7 @@ public final class ProgramThread {
   }
 
   /** Returns true if the pending operations of two threads do not commute. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean conflictsWith(ProgramThread other) {
     return target != null && target == other.target && !(isReading() && other.isReading());
   }
@@ -281,6 +282,7 @@ public final class ProgramThread {
   }
 
   /** Returns true if the thread holds a monitor, and has not released it to wait. */
+  @SuppressWarnings("ReferenceEquality")
   public boolean owns(Object wanted) {
     return held.contains(wanted) && releasedMonitor() != wanted;
   }

@@ -16,6 +16,7 @@ public final class RecentObjects {
   }
 
   /** Returns the reference to an object, if it is among the latest. */
+  @SuppressWarnings("ReferenceEquality")
   public @Nullable WeakReference<?> find(Object object) {
     for (WeakReference<?> known : ring) {
       if (known != null && known.get() == object) {

@@ -54,6 +54,7 @@ public final class Repetitions {
     spinning = false;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private int slotOf(Point point, @Nullable Object target) {
     for (int i = 0; i < size; i++) {
       if (points[i] == point) {

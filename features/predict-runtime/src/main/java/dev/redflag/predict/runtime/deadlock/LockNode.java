@@ -28,6 +28,7 @@ public final class LockNode {
 
   /** Avoids the first identity hash of each node, which is a call into the JVM. */
   @Override
+  @SuppressWarnings("EqualsHashCode") // Equality stays identity.
   public int hashCode() {
     return hash;
   }

@@ -5,6 +5,7 @@ import dev.redflag.instrument.flow.Producers;
 import dev.redflag.instrument.flow.ValueSources;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -84,7 +85,7 @@ final class FreshAccesses extends Producers {
             }
           }
         });
-    return fresh;
+    return Collections.unmodifiableSet(fresh);
   }
 
   /** Returns the instructions that may publish an allocation's objects, or run after that. */
