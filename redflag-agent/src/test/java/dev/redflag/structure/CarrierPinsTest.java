@@ -40,6 +40,28 @@ class CarrierPinsTest {
     assertThat(unpinned).isEmpty();
   }
 
+  /** The verifier accepts the wrong kind of method reference; only the call itself fails. */
+  @Test
+  void aWrapperRefersToTheMethodOfAnInterfaceAsSuch() {
+    List<String> interfaces = new ArrayList<>();
+    for (ClassNode original : BootClasses.read()) {
+      boolean isInterface = (original.access & Opcodes.ACC_INTERFACE) != 0;
+      for (MethodNode method : transformed(original).methods) {
+        for (AbstractInsnNode instruction : method.instructions) {
+          if (instruction instanceof MethodInsnNode call
+              && call.name.endsWith(CarrierPins.SUFFIX)) {
+            assertThat(call.itf).as(call.owner + "." + call.name).isEqualTo(isInterface);
+            if (isInterface) {
+              interfaces.add(call.owner);
+            }
+          }
+        }
+      }
+    }
+
+    assertThat(interfaces).contains("dev/redflag/runtime/race/RaceSink");
+  }
+
   private static ClassNode transformed(ClassNode original) {
     ClassWriter writer = new ClassWriter(0);
     original.accept(writer);

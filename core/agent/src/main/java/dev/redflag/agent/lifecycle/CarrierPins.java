@@ -1,5 +1,6 @@
 package dev.redflag.agent.lifecycle;
 
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
@@ -76,7 +77,7 @@ public final class CarrierPins implements ClassFileTransformer {
       return null;
     }
     ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new Wrapping(writer, reader.getClassName(), search.methods), 0);
+    reader.accept(new Wrapping(writer, reader, search.methods), 0);
     return writer.toByteArray();
   }
 
@@ -129,10 +130,10 @@ public final class CarrierPins implements ClassFileTransformer {
 
   /** Renames each of some methods, and puts a wrapper in its place. */
   private static final class Wrapping extends ClassVisitor {
-    private final String owner;
+    private final ClassReader owner;
     private final Set<String> methods;
 
-    Wrapping(ClassVisitor next, String owner, Set<String> methods) {
+    Wrapping(ClassVisitor next, ClassReader owner, Set<String> methods) {
       super(ASM9, next);
       this.owner = owner;
       this.methods = methods;
@@ -141,7 +142,6 @@ public final class CarrierPins implements ClassFileTransformer {
     @Override
     public MethodVisitor visitMethod(
         int access, String name, String descriptor, String signature, String[] exceptions) {
-
       if (!methods.contains(name.concat(descriptor))) {
         return super.visitMethod(access, name, descriptor, signature, exceptions);
       }
@@ -171,8 +171,9 @@ public final class CarrierPins implements ClassFileTransformer {
         code.visitVarInsn(argument.getOpcode(ILOAD), locals);
         locals += argument.getSize();
       }
-      code.visitMethodInsn(
-          isStatic ? INVOKESTATIC : INVOKESPECIAL, owner, renamed, descriptor, false);
+      int call = isStatic ? INVOKESTATIC : INVOKESPECIAL;
+      boolean isInterface = (owner.getAccess() & ACC_INTERFACE) != 0;
+      code.visitMethodInsn(call, owner.getClassName(), renamed, descriptor, isInterface);
       code.visitLabel(end);
       code.visitMethodInsn(INVOKESTATIC, CONTINUATION, "unpin", "()V", false);
       code.visitInsn(Type.getReturnType(descriptor).getOpcode(IRETURN));
