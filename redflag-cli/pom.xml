@@ -128,7 +128,8 @@
                 <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>6.14.3</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.beust</groupId><artifactId>jcommander</artifactId><version>1.72</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>7.13.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.jcommander</groupId><artifactId>jcommander</artifactId><version>1.83</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jcommander</groupId><artifactId>jcommander</artifactId><version>2.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.junit.support</groupId><artifactId>testng-engine</artifactId><version>1.1.1</version><outputDirectory>${frameworks}/testng-engine</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.25.0</version><outputDirectory>${frameworks}/mockito</outputDirectory></artifactItem>
