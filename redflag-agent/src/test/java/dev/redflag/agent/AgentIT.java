@@ -201,7 +201,6 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(strings = {"return", "exit", "exitInThread", "throw"})
   @Tag("full")
-  @Tag("gate")
   void theFileIsWholeHoweverTheProgramEnds(String end) throws IOException {
     Path json = folder.resolve("new/%p.json");
     Outcome outcome = watched("json=" + json).run("programs.Racy", end);
@@ -451,7 +450,6 @@ class AgentIT {
   @ParameterizedTest
   @ValueSource(strings = {"Serial", "Parallel", "G1", "Z", "Shenandoah"})
   @Tag("full")
-  @Tag("gate")
   void everyCollectorLeavesTheVerdictsAsTheyAre(String name) {
     String collector = "-XX:+Use" + name + "GC";
     assumeThat(plain().option(collector).run("programs.Quiet").status())

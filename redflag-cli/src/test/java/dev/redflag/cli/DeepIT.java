@@ -137,7 +137,6 @@ class DeepIT {
   }
 
   @Test
-  @Tag("gate")
   void aRepeatRunsNoOtherTestAndFailsWithoutItsOwn() throws IOException {
     Outcome outcome = redflag("deep", "Years", "Mail");
     assertThat(pasteRepeats(outcome)).extracting(Outcome::status).containsExactly(66);

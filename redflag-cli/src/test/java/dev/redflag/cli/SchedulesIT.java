@@ -227,7 +227,6 @@ class SchedulesIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void confirmForcesWhatIsRealAndNothingElse() throws IOException {
     launch(
         Jdk.running(),

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
  * verify}.
  */
 @Tag("essential")
-@Tag("oldest")
 class EssentialsIT {
   private static final String LOST_UPDATE =
       Distribution.HOME.resolve("examples/LostUpdate.java").toString();
@@ -89,6 +88,7 @@ class EssentialsIT {
   }
 
   @Test
+  @Tag("oldest")
   void theMavenPluginFailsTheTestThatRaces() throws Exception {
     Sample sample = Maven.withPlugin("junit5");
     assertThat(Maven.run(sample, "verify").failed()).contains("Variable: com.acme.Counter.count");

@@ -22,7 +22,6 @@ class ManualIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void theStepsOfGettingStartedHaveTheDescribedResults() throws Exception {
     assertThat(Manual.block("docs/ci.md", "xml", "redflag-maven-plugin"))
         .isEqualTo(Manual.block("README.md", "xml", "redflag-maven-plugin"));

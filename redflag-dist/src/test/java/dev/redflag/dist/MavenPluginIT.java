@@ -199,7 +199,6 @@ class MavenPluginIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void theResultsStayIfTheCommandLineReachesTheTestsTwice() throws Exception {
     assertThat(Maven.run(Maven.withPlugin("late"), "test", "verify").failed())
         .contains("has already been run", "Redflag found 1 data race");

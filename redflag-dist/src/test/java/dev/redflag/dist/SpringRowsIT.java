@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class SpringRowsIT {
   @Test
-  @Tag("gate")
   void onH2() throws Exception {
     assertFindsExactlyTheRacyMethods("jdbc:h2:mem:clubs;DB_CLOSE_DELAY=-1", "sa");
   }

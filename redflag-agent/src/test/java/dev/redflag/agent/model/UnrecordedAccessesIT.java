@@ -65,7 +65,6 @@ class UnrecordedAccessesIT {
     "finalizer, ignores, prune=on, 1",
   })
   @Tag("full")
-  @Tag("gate")
   void onlyAUseOfAHotClassAcquiresItsInitializer(
       String reader, String use, String options, int findings) {
     Outcome outcome = run(options, "HotClassUse", reader, use);

@@ -80,7 +80,6 @@ class ClassCacheIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void eightJvmsCanFillOneCacheAtOnce() throws Exception {
     List<String> expected = result(run("cache=off"));
     Callable<Outcome> jvm = () -> run("cache=on");

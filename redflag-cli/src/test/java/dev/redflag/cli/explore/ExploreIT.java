@@ -119,7 +119,6 @@ class ExploreIT {
     "threadStates, 0, no failure",
     "plainSpin, 66, no failure"
   })
-  @Tag("gate")
   void theLimitsCauseNoFalseFailure(String name, int status, String text) throws IOException {
     Exploring user = on(Jdk.running());
     Outcome outcome = user.explore("--seed 1 --schedules 8", "Edges " + name);

@@ -90,7 +90,6 @@ class WorkerIT {
     "'', BackwardsClockTest DuplicateRandomTest Samples$SharedPool, 4",
     "'', -Dfixed=true Samples$LeftBehind, 1"
   })
-  @Tag("gate")
   void correctTestsPassUnderControl(String options, String classNames, int explored)
       throws IOException {
     assertStatus(0, options, classNames);
@@ -196,7 +195,6 @@ class WorkerIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void anInternalErrorInAWorkerMakesTheRunIncomplete() {
     assertThat(assertStatus(70, "", "Samples$BreaksItsWorker").stderr())
         .contains("an exploration failed", "an internal error occurred");

@@ -252,7 +252,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void noRehearsedWorkReachesAQueue() throws IOException {
     Outcome outcome = run("--rows --fail-on project", MEMORY + "Queues");
 
@@ -292,7 +291,6 @@ class RowsIT {
   }
 
   @Test
-  @Tag("gate")
   void jtaOnH2() throws IOException {
     assertJtaAgreesWithTwoConnections("");
   }

@@ -129,7 +129,6 @@ class TwinsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void theRunGoesOnWhicheverTwinBlocks() throws IOException {
     Result result = run("--twins", "BlockingTest FixedPortTest OwnThreadsTest");
 
