@@ -67,6 +67,8 @@ public enum InterceptionPoint {
   TESTNG_CLASS_END(Kind.ENTRY, "TestRunner afterRun("),
   /** TestNG calls these after every test, and they decide whether a tear-down is due. */
   TESTNG_TEAR_DOWN(Kind.ENTRY, "* invokeAfterClassMethods(|invokeAfterGroupsConfigurations("),
+  /** Since TestNG 7.13, the runner stores a result without a call of its notifier. */
+  TESTNG_STORE(Kind.ENTRY, "TestRunner placeClassifiedResult("),
   TESTNG_LISTENER(
       Kind.LISTENER,
       "* * IClassListener|IConfigurationListener|IConfigurationListener2|IExecutionListener",

@@ -51,6 +51,13 @@ final class TestNgExploration implements FrameworkAdapter {
       case TESTNG_TEAR_DOWN -> {
         return event.returnIf(tests.isWorker());
       }
+      case TESTNG_STORE -> {
+        TestNgRepetition runs = repetition;
+        if (runs != null) {
+          runs.deferStoring(event.receiver());
+        }
+        return event.returnIf(runs != null);
+      }
       case TESTNG_LISTENER -> {
         return listenerFor(event.value(), (Class<?>) event.receiver());
       }

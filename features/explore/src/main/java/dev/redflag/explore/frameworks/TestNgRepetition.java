@@ -5,6 +5,8 @@ import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
 import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -67,6 +69,9 @@ final class TestNgRepetition {
   /** The {@code ITestResult} of the first run. Listeners match an end with its start by this. */
   private @Nullable Object first;
 
+  /** The {@code TestRunner} that would have stored the result of each run itself, if any. */
+  private @Nullable Object runner;
+
   private boolean hasPassed;
 
   /** Takes the receiver and the arguments of TestNG's {@code invokeMethod}. */
@@ -116,6 +121,11 @@ final class TestNgRepetition {
         });
   }
 
+  /** Notes a runner that is to store only the verdict, and not the result of each run. */
+  void deferStoring(Object runner) {
+    this.runner = runner;
+  }
+
   /**
    * Reports the verdict, and returns the result of the test.
    *
@@ -144,6 +154,11 @@ final class TestNgRepetition {
       } else {
         recipient.call(status.ofNotifier, Reflective.get(result, "getMethod"), result);
       }
+    }
+    if (runner != null) {
+      MethodType type =
+          MethodType.methodType(void.class, Reflective.type(result, "org.testng.ITestResult"));
+      MethodHandles.publicLookup().bind(runner, "classifyIfNeeded", type).invoke(result);
     }
     return result;
   }
