@@ -191,6 +191,8 @@
                     <identitymapper/>
                   </firstmatchmapper>
                 </unzip>
+                <!-- Maven gives all entries one fixed date, so Ant would take an old jar for up to date. -->
+                <delete file="${project.build.directory}/redflag.jar"/>
                 <!-- Uncompressed, because every JVM would inflate several hundred classes at its start. -->
                 <jar destfile="${project.build.directory}/redflag.jar" update="false" filesetmanifest="skip" compress="false">
                   <manifest>
