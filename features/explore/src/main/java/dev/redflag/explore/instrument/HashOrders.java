@@ -37,6 +37,8 @@ final class HashOrders {
       if (insn instanceof MethodInsnNode call && hashes(call)) {
         code.before(
             call, new InsnNode(Opcodes.DUP), ExploreHooks.call("hashing", "(" + OBJECT + ")V"));
+      } else if (readsCachedHash(insn)) {
+        code.after(insn, new InsnNode(Opcodes.POP), new InsnNode(Opcodes.ICONST_0));
       } else if (insn instanceof FieldInsnNode field
           && field.owner.equals("java/util/ImmutableCollections")) {
         if (field.name.equals("SALT32L")) {
@@ -46,6 +48,14 @@ final class HashOrders {
         }
       }
     }
+  }
+
+  /** Since JDK 21, an enum constant caches its code, which would hide that of a later schedule. */
+  private static boolean readsCachedHash(AbstractInsnNode insn) {
+    return insn instanceof FieldInsnNode field
+        && field.getOpcode() == Opcodes.GETFIELD
+        && field.owner.equals("java/lang/Enum")
+        && field.name.equals("hash");
   }
 
   private static boolean hashes(MethodInsnNode call) {
