@@ -41,10 +41,10 @@ class CaperIT {
 
   @Test
   void noShortestRaceIsMissing() throws Exception {
-    List<CorpusProgram> newer = Corpus.newerPrograms();
+    List<Path> newer = Corpus.newerPrograms().stream().map(CorpusProgram::source).toList();
     List<CorpusProgram> programs =
         Corpus.programs().stream()
-            .filter(p -> p.runsOn(Jdk.running()) && !p.alone() && !newer.contains(p))
+            .filter(p -> p.runsOn(Jdk.running()) && !p.alone() && !newer.contains(p.source()))
             .toList();
     Path batchMain =
         Path.of(BatchMain.class.getProtectionDomain().getCodeSource().getLocation().toURI());
