@@ -120,31 +120,31 @@
                 <artifactItem>
                   <groupId>org.jetbrains.kotlin</groupId>
                   <artifactId>kotlin-stdlib</artifactId>
-                  <version>2.0.21</version>
+                  <version>2.5.0</version>
                   <outputDirectory>${libraries}/kotlin</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.jetbrains.kotlinx</groupId>
                   <artifactId>kotlinx-coroutines-core-jvm</artifactId>
-                  <version>1.10.2</version>
+                  <version>1.11.0</version>
                   <outputDirectory>${libraries}/kotlin</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.eclipse.jdt</groupId>
                   <artifactId>ecj</artifactId>
-                  <version>3.40.0</version>
+                  <version>3.47.0</version>
                   <outputDirectory>${libraries}/ecj-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.jetbrains.kotlin</groupId>
                   <artifactId>kotlin-compiler-embeddable</artifactId>
-                  <version>2.0.21</version>
+                  <version>2.5.0</version>
                   <outputDirectory>${libraries}/kotlin-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.jetbrains.kotlin</groupId>
-                  <artifactId>kotlin-script-runtime</artifactId>
-                  <version>2.0.21</version>
+                  <artifactId>kotlin-build-tools-api</artifactId>
+                  <version>2.5.0</version>
                   <outputDirectory>${libraries}/kotlin-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
@@ -156,67 +156,61 @@
                 <artifactItem>
                   <groupId>org.jetbrains.kotlin</groupId>
                   <artifactId>kotlin-daemon-embeddable</artifactId>
-                  <version>2.0.21</version>
-                  <outputDirectory>${libraries}/kotlin-compiler</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.jetbrains.intellij.deps</groupId>
-                  <artifactId>trove4j</artifactId>
-                  <version>1.0.20200330</version>
+                  <version>2.5.0</version>
                   <outputDirectory>${libraries}/kotlin-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.jetbrains</groupId>
                   <artifactId>annotations</artifactId>
-                  <version>23.0.0</version>
+                  <version>26.1.0</version>
                   <outputDirectory>${libraries}/kotlin-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.scala-lang</groupId>
                   <artifactId>scala-library</artifactId>
-                  <version>2.13.15</version>
+                  <version>2.13.18</version>
                   <outputDirectory>${libraries}/scala</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.scala-lang</groupId>
                   <artifactId>scala-compiler</artifactId>
-                  <version>2.13.15</version>
+                  <version>2.13.18</version>
                   <outputDirectory>${libraries}/scala-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.scala-lang</groupId>
                   <artifactId>scala-reflect</artifactId>
-                  <version>2.13.15</version>
+                  <version>2.13.18</version>
                   <outputDirectory>${libraries}/scala-compiler</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.groovy</groupId>
                   <artifactId>groovy</artifactId>
-                  <version>4.0.24</version>
+                  <version>6.0.2</version>
                   <outputDirectory>${libraries}/groovy</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.mockito</groupId>
                   <artifactId>mockito-core</artifactId>
-                  <version>5.14.2</version>
+                  <version>5.25.0</version>
                   <outputDirectory>${libraries}/mockito</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>net.bytebuddy</groupId>
                   <artifactId>byte-buddy</artifactId>
-                  <version>1.15.4</version>
+                  <version>1.18.18</version>
                   <outputDirectory>${libraries}/mockito</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>net.bytebuddy</groupId>
                   <artifactId>byte-buddy-agent</artifactId>
-                  <version>1.15.4</version>
+                  <version>1.18.18</version>
                   <outputDirectory>${libraries}/mockito</outputDirectory>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.objenesis</groupId>
                   <artifactId>objenesis</artifactId>
-                  <version>3.3</version>
+                  <version>3.7</version>
                   <outputDirectory>${libraries}/mockito</outputDirectory>
                 </artifactItem>
                 <artifactItem>
