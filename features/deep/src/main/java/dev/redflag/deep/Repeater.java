@@ -258,7 +258,7 @@ final class Repeater {
     }
     result.leftOut().forEach(this::dropFromLaterSteps);
     result.leftOut().entrySet().stream()
-        .filter(test -> test.getValue() == RepetitionResult.Miss.HUNG)
+        .filter(test -> test.getValue() == Miss.HUNG)
         .limit(1)
         .forEach(
             test ->
@@ -268,7 +268,7 @@ final class Repeater {
                         + ", which took too long."));
   }
 
-  private void dropFromLaterSteps(String test, RepetitionResult.Miss miss) {
+  private void dropFromLaterSteps(String test, Miss miss) {
     for (DeepStep step : miss.barredSteps()) {
       agenda.tasksOf(step).forEach(task -> task.waiting.remove(test));
       agenda.tasksOf(step).stream()

@@ -1,33 +1,21 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.run.Twinning;
 import dev.redflag.deep.agent.TestLog;
 import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.session.SessionFolder;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,65 +41,6 @@ record RepetitionResult(
     boolean hasChecked,
     boolean hasStoppedAfterPass,
     boolean needsTestJvm) {
-  /** Why a repeated test does not count as checked. The first one that applies is given. */
-  enum Miss {
-    REFUSED("Redflag refused an effect of them", ""),
-    HUNG(
-        "they took far longer than in the ordinary run, and Redflag stopped them",
-        "If that wait is expected, name the tests in not-repeated."),
-    NOT_TWINNED("they could not run as twins", "The page on twins says what a test needs."),
-    UNFINISHED(
-        "they did not finish as twins",
-        "Races until then count. Look for a concurrency bug, or give each run of a test its own data."),
-    NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
-    FAILED_AFTER_REHEARSAL(
-        "they failed after a rehearsal",
-        "Races until then count. If later tests suffer, use not-repeated."),
-    FAILED(
-        "they failed or skipped themselves when they were repeated",
-        "See repetitions.log for what they need."),
-    NOT_RUN(
-        "their framework did not run them again",
-        "See repetitions.log, and check that their names are the same in each run.");
-
-    private final String reason;
-    final String advice;
-
-    Miss(String reason, String advice) {
-      this.reason = reason;
-      this.advice = advice;
-    }
-
-    /** Returns the clause for this number of tests. */
-    String reasonFor(int tests) {
-      return tests != 1
-          ? reason
-          : reason
-              .replace("they were", "it was")
-              .replace("themselves", "itself")
-              .replace("their", "its")
-              .replaceAll("\\b(they|them)\\b", "it");
-    }
-
-    /** Returns true if the test has run its code, and then ended with an exception of its own. */
-    boolean hasThrown() {
-      return this == UNFINISHED || this == FAILED_AFTER_REHEARSAL;
-    }
-
-    boolean isOfTwins() {
-      return this == NOT_TWINNED || this == UNFINISHED;
-    }
-
-    /** Returns the steps that must not, or need not, repeat such a test again. */
-    List<DeepStep> barredSteps() {
-      return switch (this) {
-        case REFUSED, HUNG -> List.of(DeepStep.values());
-        case NOT_TWINNED -> List.of(DeepStep.SHARING);
-        default -> List.of();
-      };
-    }
-  }
-
   /**
    * Reads the files of a repetition, which may still be running. Returns a result for each of its
    * steps, in their order.
@@ -135,204 +64,49 @@ record RepetitionResult(
       boolean hasEnded,
       boolean hasNotStarted) {
     Map<String, Long> planned = repetition.testsOf(step);
-    Map<String, Miss> missed = new TreeMap<>();
-    Set<String> passed = new TreeSet<>();
-    for (TestLog.Line line : lines) {
-      Miss miss = missOf(line.kind());
-      if (line.kind() == TestLog.Kind.PASSED) {
-        passed.add(line.subject());
-      } else if (miss != null) {
-        Collection<String> concerned =
-            line.subject().isEmpty() ? planned.keySet() : repetition.origin.testsOf(line.subject());
-        concerned.forEach(test -> add(missed, test, miss));
-      }
-    }
-    passed.retainAll(planned.keySet());
-    // A parameterized test may skip some of its invocations, as it did in the ordinary run.
-    Set<String> failed =
-        lines.stream()
-            .filter(line -> line.kind() == TestLog.Kind.FAILED)
-            .map(TestLog.Line::subject)
-            .collect(Collectors.toSet());
-    missed
-        .entrySet()
-        .removeIf(
-            miss ->
-                miss.getValue() == Miss.FAILED
-                    && passed.contains(miss.getKey())
-                    && !failed.contains(miss.getKey()));
-    List<Remark> remarks = addRemarks(repetition.origin, step, run, missed);
-    missed.keySet().retainAll(planned.keySet());
-    missed
-        .entrySet()
-        .removeIf(
-            miss ->
-                miss.getValue().isOfTwins()
-                    && hasFinishedVariant(miss.getKey(), lines, twinsOf(run), repetition.launch));
+    TestOutcomes outcomes = new TestOutcomes(step, planned.keySet(), lines, repetition.origin);
     if (step == DeepStep.EXPLORATION && run.exploration() != null && hasEnded) {
-      Set<String> explored =
-          run.exploration().tests().stream()
-              .filter(ExploredTest::isExplored)
-              .map(test -> TestPlan.keyOf(test.test()))
-              .collect(Collectors.toSet());
-      passed.stream()
-          .filter(test -> !explored.contains(test))
-          .forEach(test -> add(missed, test, Miss.NOT_EXPLORED));
+      outcomes.addSearches(run.exploration().tests());
     }
     // Twins that follow rehearsals are skipped if the project's order of classes puts them first.
-    boolean hadTurn = hasEnded && step == repetition.step && !missed.containsValue(Miss.HUNG);
-    long now = System.currentTimeMillis();
-    planned.forEach(
-        (test, lastStart) -> {
-          if (hadTurn && now < lastStart && !passed.contains(test)) {
-            missed.putIfAbsent(test, Miss.NOT_RUN);
-          }
-        });
-    String cause =
-        Stream.concat(
-                lines.stream()
-                    .filter(line -> line.kind() == TestLog.Kind.FAILED)
-                    .map(TestLog.Line::value),
-                remarks.stream().map(Remark::reason))
-            .filter(text -> !text.isEmpty())
-            .findFirst()
-            .orElse("");
+    if (hasEnded && step == repetition.step && !outcomes.misses().containsValue(Miss.HUNG)) {
+      long now = System.currentTimeMillis();
+      planned.keySet().stream().filter(test -> now < planned.get(test)).forEach(outcomes::addTurn);
+    }
+    Map<String, Miss> missed = outcomes.misses();
+    Set<String> passed = outcomes.passed();
     DeepStep reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
     Run kept = keptPartOf(run, repetition, reached, missed, hasNotStarted);
     boolean hasChecked = !passed.isEmpty() || hasChecked(step, kept);
     boolean hasStoppedAfterPass = passed.stream().anyMatch(test -> missed.get(test) == Miss.HUNG);
     passed.removeAll(missed.keySet());
     boolean needsTestJvm = false;
-    for (String test : failedInWorker(run.exploration())) {
-      needsTestJvm |= missed.remove(test, Miss.NOT_EXPLORED);
+    for (ExploredTest test : exploredIn(run).filter(ExploredTest::hasFailedInWorker).toList()) {
+      needsTestJvm |= missed.remove(TestPlan.keyOf(test.test()), Miss.NOT_EXPLORED);
     }
     return new RepetitionResult(
         step,
         kept,
         passed,
         missed,
-        detailsOf(repetition.origin, lines, kept, twinsOf(run), missed),
-        cause,
+        outcomes.details(),
+        outcomes.firstException(),
         hasChecked,
         hasStoppedAfterPass,
         needsTestJvm);
-  }
-
-  private static Map<String, String> detailsOf(
-      OrdinaryRun origin,
-      List<TestLog.Line> lines,
-      Run run,
-      @Nullable Twinning twins,
-      Map<String, Miss> missed) {
-    Map<String, String> details = new HashMap<>();
-    BiConsumer<Miss, Remark> add =
-        (miss, remark) ->
-            origin.testsOf(TestPlan.keyOf(remark.name())).stream()
-                .filter(test -> missed.get(test) == miss && !remark.reason().isEmpty())
-                .forEach(test -> details.putIfAbsent(test, remark.reason()));
-    for (TestLog.Line line : lines) {
-      Miss miss = missOf(line.kind());
-      if (miss == Miss.HUNG) {
-        add.accept(miss, new Remark(line.subject(), line.value()));
-      }
-    }
-    if (twins != null) {
-      twins.notTwinned().forEach(remark -> add.accept(Miss.NOT_TWINNED, remark));
-      twins.unfinished().forEach(remark -> add.accept(Miss.UNFINISHED, remark));
-    }
-    if (run.rehearsals() != null) {
-      run.rehearsals()
-          .unfinished()
-          .forEach(remark -> add.accept(Miss.FAILED_AFTER_REHEARSAL, remark));
-    }
-    exploredIn(run)
-        .forEach(
-            test ->
-                add.accept(
-                    Miss.NOT_EXPLORED,
-                    new Remark(test.test(), Objects.requireNonNullElse(test.reason(), ""))));
-    return details;
   }
 
   private static Stream<ExploredTest> exploredIn(Run run) {
     return Stream.ofNullable(run.exploration()).flatMap(all -> all.tests().stream());
   }
 
-  private static List<String> failedInWorker(@Nullable Exploration exploration) {
-    return Stream.ofNullable(exploration)
-        .flatMap(all -> all.tests().stream())
-        .filter(test -> String.valueOf(test.reason()).startsWith(ExploredTest.FAILED_IN_WORKER))
-        .map(test -> TestPlan.keyOf(test.test()))
-        .toList();
-  }
-
-  private static @Nullable Miss missOf(TestLog.Kind kind) {
-    return switch (kind) {
-      case SERVER, HOST, PROCESS, FILE -> Miss.REFUSED;
-      case STOPPED -> Miss.HUNG;
-      case FAILED, ABORTED -> Miss.FAILED;
-      default -> null;
-    };
-  }
-
-  private static void add(Map<String, Miss> missed, String test, Miss miss) {
-    missed.merge(test, miss, (one, other) -> one.compareTo(other) < 0 ? one : other);
-  }
-
-  /** Adds the tests that twins or rehearsals name, and returns the remarks on those that threw. */
-  private static List<Remark> addRemarks(
-      OrdinaryRun origin, DeepStep step, Run run, Map<String, Miss> missed) {
-    Twinning twins = twinsOf(run);
-    Map<Miss, List<Remark>> remarks = new EnumMap<>(Miss.class);
-    if (twins != null && step.runsTwins()) {
-      remarks.putAll(
-          Map.of(Miss.NOT_TWINNED, twins.notTwinned(), Miss.UNFINISHED, twins.unfinished()));
-    } else if (run.rehearsals() != null) {
-      remarks.put(Miss.FAILED_AFTER_REHEARSAL, run.rehearsals().unfinished());
-    }
-    remarks.forEach(
-        (miss, all) ->
-            all.forEach(
-                remark ->
-                    origin
-                        .testsOf(TestPlan.keyOf(remark.name()))
-                        .forEach(test -> add(missed, test, miss))));
-    remarks.remove(Miss.NOT_TWINNED);
-    return remarks.values().stream().flatMap(List::stream).toList();
-  }
-
-  /** Returns true if more invocations of a test have passed than ran once without twins. */
-  private static boolean hasFinishedVariant(
-      String test, List<TestLog.Line> lines, @Nullable Twinning twins, TestClass.Launch launch) {
-    ToLongFunction<List<Remark>> count =
-        remarks ->
-            remarks.stream().filter(remark -> TestPlan.keyOf(remark.name()).equals(test)).count();
-    long alone = twins == null ? 0 : count.applyAsLong(twins.notTwinned());
-    long unfinished = twins == null ? 0 : count.applyAsLong(twins.unfinished());
-    // An excused failure is a failed assumption, which the log of JUnit 4 shows as a pass.
-    long passedAlone =
-        launch.framework() == Framework.JUNIT4
-            ? Math.max(alone, unfinished)
-            : Math.max(0, alone - unfinished);
-    return lines.stream()
-            .filter(line -> line.kind() == TestLog.Kind.PASSED && line.subject().equals(test))
-            .count()
-        > passedAlone;
-  }
-
-  private static @Nullable Twinning twinsOf(Run run) {
-    Sharing sharing = run.coverage().sharing();
-    return sharing == null ? null : sharing.twins();
-  }
-
   private static boolean hasChecked(DeepStep step, Run run) {
-    Twinning twins = twinsOf(run);
+    Sharing sharing = run.coverage().sharing();
     return switch (step) {
       case REHEARSALS -> run.rehearsals() != null && !run.rehearsals().methods().isEmpty();
-      case TWINS, SHARING -> twins != null && twins.twinned() > 0;
-      case EXPLORATION ->
-          run.exploration() != null
-              && run.exploration().tests().stream().anyMatch(ExploredTest::isExplored);
+      case TWINS, SHARING ->
+          sharing != null && sharing.twins() != null && sharing.twins().twinned() > 0;
+      case EXPLORATION -> exploredIn(run).anyMatch(ExploredTest::isExplored);
     };
   }
 
@@ -426,10 +200,7 @@ record RepetitionResult(
     return (int)
         exploredIn(run)
             .filter(test -> tests.contains(TestPlan.keyOf(test.test())))
-            .filter(
-                test ->
-                    test.stopped() == ExploredTest.Stopped.TIME
-                        || ExploredTest.OUT_OF_TIME.equals(test.reason()))
+            .filter(test -> test.stopped() == ExploredTest.Stopped.TIME || test.isOutOfTime())
             .count();
   }
 }

@@ -23,7 +23,7 @@ final class StepLedger {
   private final DeepStep step;
   private final Set<String> planned = new TreeSet<>();
   private final Set<String> finished = new HashSet<>();
-  private final Map<String, RepetitionResult.Miss> missed = new TreeMap<>();
+  private final Map<String, Miss> missed = new TreeMap<>();
 
   private final Map<String, String> details = new HashMap<>();
 
@@ -72,7 +72,7 @@ final class StepLedger {
               String detail = result.details().getOrDefault(test, "");
               if (hasOwnJvm
                   && firstFault.isEmpty()
-                  && miss == RepetitionResult.Miss.HUNG
+                  && miss == Miss.HUNG
                   && !result.hasStoppedAfterPass()) {
                 firstFault =
                     "Redflag stopped "
@@ -89,7 +89,7 @@ final class StepLedger {
                         + " to false.";
               } else if (hasOwnJvm
                   && firstFault.isEmpty()
-                  && miss == RepetitionResult.Miss.NOT_EXPLORED
+                  && miss == Miss.NOT_EXPLORED
                   && isLossOfWorker(detail)) {
                 firstFault = test + " lost its worker: " + detail + ". " + adviceFor(miss, detail);
               }
@@ -97,8 +97,7 @@ final class StepLedger {
     if (hasOwnJvm
         && !result.hasChecked()
         && result.leftOut().values().stream()
-            .anyMatch(
-                miss -> miss != RepetitionResult.Miss.HUNG && miss != RepetitionResult.Miss.REFUSED)
+            .anyMatch(miss -> miss != Miss.HUNG && miss != Miss.REFUSED)
         && cause.isEmpty()) {
       cause = result.cause();
       failedSuite = repetition.origin.suite;
@@ -106,7 +105,7 @@ final class StepLedger {
   }
 
   /** Leaves out a waiting test, because of what it did in another step. */
-  void drop(String test, RepetitionResult.Miss miss) {
+  void drop(String test, Miss miss) {
     if (planned.contains(test) && !finished.contains(test)) {
       missed.putIfAbsent(test, miss);
     }
@@ -122,7 +121,7 @@ final class StepLedger {
 
   /** Returns true if the guard has left the step a test. */
   boolean hasUnrefusedTest() {
-    return planned.stream().anyMatch(test -> missed.get(test) != RepetitionResult.Miss.REFUSED);
+    return planned.stream().anyMatch(test -> missed.get(test) != Miss.REFUSED);
   }
 
   int countPlanned() {
@@ -187,7 +186,7 @@ final class StepLedger {
   }
 
   boolean hasStoppedTest() {
-    return missed.containsValue(RepetitionResult.Miss.HUNG);
+    return missed.containsValue(Miss.HUNG);
   }
 
   /**
@@ -197,7 +196,7 @@ final class StepLedger {
    *     over
    */
   List<Gap> omissions(Function<Set<String>, String> names, @Nullable String advice) {
-    record Reason(RepetitionResult.Miss miss, String detail) {}
+    record Reason(Miss miss, String detail) {}
     Map<Reason, Set<String>> byReason = new LinkedHashMap<>();
     missed.forEach(
         (test, miss) ->
@@ -207,7 +206,7 @@ final class StepLedger {
                     key -> new TreeSet<>())
                 .add(test));
     // The advice on consent names the refused tests.
-    byReason.keySet().removeIf(reason -> reason.miss == RepetitionResult.Miss.REFUSED);
+    byReason.keySet().removeIf(reason -> reason.miss == Miss.REFUSED);
     List<Gap> gaps = new ArrayList<>();
     byReason.forEach(
         (reason, tests) ->
@@ -254,10 +253,8 @@ final class StepLedger {
     return reason.startsWith(ExploredTest.JVM_ENDED) || reason.contains("OutOfMemoryError");
   }
 
-  private static String adviceFor(RepetitionResult.Miss miss, String detail) {
-    if (miss != RepetitionResult.Miss.NOT_EXPLORED
-        || detail.isEmpty()
-        || detail.equals(ExploredTest.OUT_OF_TIME)) {
+  private static String adviceFor(Miss miss, String detail) {
+    if (miss != Miss.NOT_EXPLORED || detail.isEmpty() || detail.equals(ExploredTest.OUT_OF_TIME)) {
       return miss.advice;
     }
     return detail.contains("OutOfMemoryError")
@@ -265,8 +262,8 @@ final class StepLedger {
         : "More time would not change that.";
   }
 
-  private long costOf(RepetitionResult.Miss miss, String detail, int tests) {
-    if (miss == RepetitionResult.Miss.HUNG && !detail.isEmpty()) {
+  private long costOf(Miss miss, String detail, int tests) {
+    if (miss == Miss.HUNG && !detail.isEmpty()) {
       return Gap.UNCOUNTED; // A test that hangs may do so in the user's next build too.
     }
     // The first pass of twins names most of the same tests.
@@ -281,10 +278,10 @@ final class StepLedger {
         : (tests.size() == 1 ? "It" : "The first") + " ended with \"" + end + "\". ";
   }
 
-  private static String describe(RepetitionResult.Miss miss, String detail) {
+  private static String describe(Miss miss, String detail) {
     if (detail.isEmpty()) {
       return "";
     }
-    return miss == RepetitionResult.Miss.HUNG ? " at " + detail : " (" + detail + ')';
+    return miss == Miss.HUNG ? " at " + detail : " (" + detail + ')';
   }
 }

@@ -17,9 +17,7 @@ import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.run.Twinning;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Change;
@@ -41,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -542,15 +541,12 @@ class DeepRunTest {
     Stream.of("A#a", "A#b", "A#fine").forEach(test -> passed(test, 0, "ENTERED 7"));
     passed("B#b", 0, "PROCESS sh");
     passed("C#c", 0, "HOST mail.example");
-    List<Remark> unfinished = List.of(new Remark("A#a", "a key"), new Remark("A#b", "a port"));
-    Twinning twins =
-        new Twinning(true, 3, 3, unfinished, List.of(), List.of(), List.of(), false, List.of());
-    outcome = test -> (test.equals("A#fine") ? "PASSED\t" : "ABORTED\t") + test + "\t";
-    reported =
-        new Run(
-            TOOL,
-            List.of(),
-            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+    Map<String, String> exceptions = Map.of("A#a", "a key", "A#b", "a port");
+    outcome =
+        test ->
+            exceptions.containsKey(test)
+                ? "UNFINISHED\t%1$s\t%2$s\nABORTED\t%1$s\t".formatted(test, exceptions.get(test))
+                : "PASSED\t" + test + "\t";
     execute(Map.of());
     assertThat(answer)
         .contains(
@@ -561,32 +557,52 @@ class DeepRunTest {
   @Test
   void theCountsOfTwinsAreOfMethodsAndAddUp() throws Exception {
     Stream.of("A#fine", "A#mocks", "A#slow").forEach(test -> passed(test, 0));
-    List<Remark> unfinished =
-        List.of(
-            new Remark("A#slow[1]", "it ran too long"), new Remark("A#slow[2]", "it ran too long"));
-    Twinning twins =
-        new Twinning(
-            true,
-            4,
-            3,
-            unfinished,
-            List.of(),
-            List.of(new Remark("A#mocks", "mocks")),
-            List.of(),
-            false,
-            List.of());
-    outcome = test -> (test.equals("A#slow") ? "ABORTED\t" : "PASSED\t") + test + "\t";
-    reported =
-        new Run(
-            TOOL,
-            List.of(),
-            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+    outcome =
+        Map.of(
+                "A#fine",
+                "FINISHED_AS_TWINS\tA#fine\t\nPASSED\tA#fine\t",
+                "A#mocks",
+                "NOT_TWINNED\tA#mocks\tmocks\nPASSED\tA#mocks\t",
+                "A#slow",
+                "UNFINISHED\tA#slow\tit ran too long\nABORTED\tA#slow\t\nABORTED\tA#slow\t")
+            ::get;
     execute(Map.of());
     assertThat(answer)
         .contains(
             "Twins finished 1 of 3 tests.",
             "Twins left out 1 test, because it could not run as twins (mocks): A#mocks.",
             "Twins left out 1 test, because it did not finish as twins: A#slow. It ended with \"it ran too long\".");
+  }
+
+  /** JUnit 4 logs an excused failure as a pass, and TestNG as a failure. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ABORTED", "PASSED", "FAILED"})
+  void aMethodFinishesAsTwinsOnlyIfOneOfItsInvocationsDoes(String endOfExcused) throws Exception {
+    Stream.of("A#mixed", "A#never").forEach(test -> passed(test, 0));
+    outcome =
+        test ->
+            Stream.of(
+                    "NOT_TWINNED",
+                    "PASSED",
+                    "UNFINISHED",
+                    endOfExcused,
+                    test.equals("A#mixed") ? "FINISHED_AS_TWINS" : "NOT_TWINNED",
+                    "PASSED")
+                .map(kind -> kind + '\t' + test + '\t')
+                .collect(Collectors.joining("\n"));
+    execute(Map.of());
+    assertThat(answer).contains("Twins finished 1 of 2 tests.", "could not run as twins: A#never.");
+  }
+
+  @Test
+  void aTestThatFailsAfterARehearsalIsNamedWithItsException() throws Exception {
+    Stream.of("A#a", "A#b").forEach(test -> passed(test, 0, "WRITER " + test));
+    outcome =
+        test ->
+            (test.equals("A#a") ? "FAILED_AFTER_REHEARSAL\tA#a\ta key\n" : "")
+                + ("PASSED\t" + test + "\t1 0");
+    execute(Map.of(Option.TWINS, "false"));
+    assertThat(answer).contains("it failed after a rehearsal: A#a. It ended with \"a key\".");
   }
 
   @Test
@@ -636,22 +652,7 @@ class DeepRunTest {
   void aStepWithoutATestFailsOnlyIfAFaultHasCausedThat(boolean isFault) throws Exception {
     passed("A#a", 0);
     String reason = isFault ? Library.MOCKITO.unsupported() : "it is excluded";
-    Twinning twins =
-        new Twinning(
-            true,
-            1,
-            0,
-            List.of(),
-            List.of(),
-            List.of(new Remark("A#a", reason)),
-            List.of(),
-            false,
-            List.of());
-    reported =
-        new Run(
-            TOOL,
-            List.of(),
-            Coverage.NONE.withSharing(new Sharing(0, 0, 0, List.of(), null, twins)));
+    outcome = test -> "NOT_TWINNED\tA#a\t" + reason + "\nPASSED\tA#a\t1 0";
 
     Run run = execute(Map.of());
 

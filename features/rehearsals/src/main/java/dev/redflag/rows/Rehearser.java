@@ -7,7 +7,9 @@ import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.tests.TestObserver.Outcome;
 import dev.redflag.agent.tests.TestObserver.Turn;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.rows.call.DatabaseReach;
@@ -397,6 +399,9 @@ final class Rehearser implements RowEvents, Rehearsing {
     String message = log.addUnfinished(test, failure);
     Hidden.run(
         () -> {
+          tests
+              .observer()
+              .onOutcome(test, Outcome.FAILED_AFTER_REHEARSAL, Remark.reasonOf(failure));
           String cause =
               (work == null || aftereffects.isRehearsed(work.test()))
                   ? null

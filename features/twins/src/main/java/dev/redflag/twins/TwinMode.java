@@ -8,6 +8,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Twinning;
@@ -50,6 +51,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
   private final Instrumentation instrumentation;
   private final boolean scheduled;
   private final Guard guard;
+  private final TestFailures tests;
   private volatile @Nullable Parts parts;
   private volatile @Nullable TwinPass pass;
   private volatile boolean hasSeenMark;
@@ -63,7 +65,9 @@ public final class TwinMode implements ClassFileTransformer, Feature {
       NamePattern threadSafe,
       Instrumentation instrumentation,
       boolean scheduled,
-      Guard guard) {
+      Guard guard,
+      TestFailures tests) {
+    this.tests = tests;
     this.guard = guard;
     this.options = options;
     this.classes = classes;
@@ -108,7 +112,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
       Parts known = parts;
       if (known == null) {
         CodeRoles roles = new CodeRoles(threadSafe);
-        TwinLog log = new TwinLog(options.twins().all(), options.verbose());
+        TwinLog log = new TwinLog(options.twins().all(), options.verbose(), tests::observer);
         Rounds rounds =
             new Rounds(
                 roles,

@@ -8,6 +8,7 @@ import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.TwinOptions;
+import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.twins.TwinSelection.Mode;
@@ -34,7 +35,7 @@ class TwinSelectionTest {
     }
   }
 
-  private final TwinLog log = new TwinLog(true, false);
+  private final TwinLog log = new TwinLog(true, false, () -> TestObserver.NONE);
 
   private TwinSelection selection(boolean all, String... notTwinned) {
     Rounds rounds =

@@ -69,7 +69,7 @@ public final class ExplorationLog {
 
   /** Returns true if the total time has left out a test. */
   public boolean hasRunOutOfTime() {
-    return hasTest(test -> ExploredTest.OUT_OF_TIME.equals(test.reason()));
+    return hasTest(ExploredTest::isOutOfTime);
   }
 
   /** Returns true if a subject has run, but none of its schedules has ended. */

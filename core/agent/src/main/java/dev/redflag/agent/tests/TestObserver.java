@@ -16,6 +16,17 @@ public interface TestObserver {
     TWINS
   }
 
+  /** What twins or rehearsals have made of one invocation of a test. */
+  enum Outcome {
+    /** Both twins have run it to its end. */
+    FINISHED_AS_TWINS,
+    NOT_TWINNED,
+    /** It has failed under twins, and is reported as skipped. */
+    UNFINISHED,
+    /** It has failed after a rehearsal, and is reported as skipped. */
+    FAILED_AFTER_REHEARSAL
+  }
+
   /** Reports that JUnit 4, which has no containers, is about to set up a class. */
   default void onClass(String name) {}
 
@@ -31,6 +42,9 @@ public interface TestObserver {
 
   /** Reports that a test, a class or its set-up has failed by itself. */
   default void onFailure(String name, Throwable thrown) {}
+
+  /** Reports an outcome with its reason, which may be empty, before or after the test's end. */
+  default void onOutcome(String test, Outcome outcome, String reason) {}
 
   /** Returns false if {@link #leavesOut} is false for every name. */
   default boolean mayLeaveOut() {

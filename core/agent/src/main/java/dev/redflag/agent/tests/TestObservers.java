@@ -30,6 +30,12 @@ record TestObservers(TestObserver first, TestObserver second) implements TestObs
   }
 
   @Override
+  public void onOutcome(String test, Outcome outcome, String reason) {
+    first.onOutcome(test, outcome, reason);
+    second.onOutcome(test, outcome, reason);
+  }
+
+  @Override
   public boolean mayLeaveOut() {
     return first.mayLeaveOut() || second.mayLeaveOut();
   }

@@ -59,6 +59,16 @@ public record ExploredTest(
     return stopped != Stopped.NOT_EXPLORED;
   }
 
+  /** Returns true if the option {@code total} has prevented or ended the search. */
+  public boolean isOutOfTime() {
+    return OUT_OF_TIME.equals(reason);
+  }
+
+  /** Returns true if a worker could not set the test up, so that only the test JVM can. */
+  public boolean hasFailedInWorker() {
+    return reason != null && reason.startsWith(FAILED_IN_WORKER);
+  }
+
   public boolean isProgram() {
     return test.indexOf('#') < 0;
   }

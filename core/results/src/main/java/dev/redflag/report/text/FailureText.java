@@ -113,10 +113,7 @@ public final class FailureText {
     if (tests.stream().allMatch(ExploredTest::isProgram)) {
       return "";
     }
-    long waiting =
-        tests.stream()
-            .filter(test -> !test.isExplored() && ExploredTest.OUT_OF_TIME.equals(test.reason()))
-            .count();
+    long waiting = tests.stream().filter(test -> !test.isExplored() && test.isOutOfTime()).count();
     return "explored "
         + tests.stream().filter(ExploredTest::isExplored).count()
         + " of "

@@ -57,6 +57,14 @@ public final class TestLog {
     FAILED,
     /** The test or the class has skipped itself. */
     ABORTED,
+    /** Both twins have run an invocation of the test to its end. */
+    FINISHED_AS_TWINS,
+    /** An invocation of the test did not run in two threads at once, for this reason. */
+    NOT_TWINNED,
+    /** The test or the class has thrown this exception under twins. */
+    UNFINISHED,
+    /** The test or the class has thrown this exception after a rehearsal. */
+    FAILED_AFTER_REHEARSAL,
     /** The test has used a second thread, in which main code has entered these marks. */
     CONCURRENT,
     /** Two threads of the test have shared a class of the project. */

@@ -186,6 +186,13 @@ final class TestWatch implements TestObserver {
   }
 
   @Override
+  public void onOutcome(String test, Outcome outcome, String reason) {
+    if (!isWorker) {
+      log.addOnce(TestLog.Kind.valueOf(outcome.name()), TestPlan.keyOf(test), reason);
+    }
+  }
+
+  @Override
   public synchronized void onFinish(
       TestCase test, boolean isTest, TestExtension.@Nullable Result result) {
     events++;

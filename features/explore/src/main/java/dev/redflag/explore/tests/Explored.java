@@ -28,7 +28,7 @@ record Explored(
   boolean canRunInWorker() {
     ExploredTest entry = exploration.tests().get(0);
     return entry.distinct() > 0
-        || ExploredTest.OUT_OF_TIME.equals(entry.reason())
+        || entry.isOutOfTime()
         || ExploredTest.NO_SECOND_THREAD.equals(entry.reason());
   }
 }

@@ -113,7 +113,7 @@ final class Ledger {
     boolean hungry = result.stopped() == ExploredTest.Stopped.TIME;
     long beyondFirstShare = Math.max(0, result.millis() - FIRST_SHARE_MILLIS);
     // A test that the deadline has cut off keeps its place in the queue.
-    if (result.isExplored() || !ExploredTest.OUT_OF_TIME.equals(result.reason())) {
+    if (result.isExplored() || !result.isOutOfTime()) {
       tests.put(test, new Entry(run, run, millis - (hungry ? beyondFirstShare : 0), hungry));
     }
   }

@@ -141,7 +141,7 @@ public final class Results {
     ExploredTest test = exploration.tests().get(0);
     if (!test.isExplored()
         && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
-        && !ExploredTest.OUT_OF_TIME.equals(test.reason())) {
+        && !test.isOutOfTime()) {
       RunNotices.add(
           Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");
     }

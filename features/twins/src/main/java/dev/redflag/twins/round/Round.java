@@ -362,6 +362,9 @@ public final class Round {
       rounds.log.addEndedEarly(test.name());
     } else if (overlapped) {
       rounds.log.addTwinned(test.name(), instances.hasShared(), instances.unshared);
+      if (failure == null) {
+        rounds.log.addFinished(test.name());
+      }
     } else {
       rounds.log.addNotTwinned(
           test.name(),

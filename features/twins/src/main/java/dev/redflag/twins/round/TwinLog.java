@@ -2,11 +2,14 @@ package dev.redflag.twins.round;
 
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
+import dev.redflag.agent.tests.TestObserver;
+import dev.redflag.agent.tests.TestObserver.Outcome;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Twinning;
 import dev.redflag.twins.roots.Ruling;
+import dev.redflag.twins.shared.Hidden;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What became of the tests and the races of this JVM's twins. Safe for use by several threads. */
@@ -24,6 +28,7 @@ public final class TwinLog {
 
   private final boolean all;
   private final boolean verbose;
+  private final Supplier<TestObserver> observer;
   private final List<Remark> unfinished = new ArrayList<>();
   private final List<String> failedAssertions = new ArrayList<>();
   private final List<Remark> notTwinned = new ArrayList<>();
@@ -39,7 +44,8 @@ public final class TwinLog {
   private long twinned;
   private boolean sharedInstance;
 
-  public TwinLog(boolean all, boolean verbose) {
+  public TwinLog(boolean all, boolean verbose, Supplier<TestObserver> observer) {
+    this.observer = observer;
     this.all = all;
     this.verbose = verbose;
   }
@@ -61,6 +67,11 @@ public final class TwinLog {
     }
   }
 
+  /** Notes that both twins of a test have ended without a failure. */
+  void addFinished(String test) {
+    observer.get().onOutcome(test, Outcome.FINISHED_AS_TWINS, "");
+  }
+
   /** Counts a test of which one twin did not get as far as the code under test. */
   synchronized void addEndedEarly(String test) {
     overlapped.add(test);
@@ -75,6 +86,7 @@ public final class TwinLog {
   /** Counts a test that did not run in two threads at once. */
   public synchronized void addNotTwinned(String test, String reason) {
     notTwinned.add(new Remark(test, reason));
+    observer.get().onOutcome(test, Outcome.NOT_TWINNED, reason);
     if (verbose) {
       StandardError.say(Printable.of(test + " is not twinned, because " + reason + "."));
     }
@@ -89,6 +101,7 @@ public final class TwinLog {
         failedAssertions.add(test);
       }
     }
+    Hidden.run(() -> observer.get().onOutcome(test, Outcome.UNFINISHED, shown));
     return "With twins, only a race fails a test. This test did not finish: " + shown;
   }
 

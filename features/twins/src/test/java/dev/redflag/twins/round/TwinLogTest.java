@@ -2,6 +2,7 @@ package dev.redflag.twins.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.agent.tests.TestObserver;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class TwinLogTest {
 
   private static final class Cursor {}
 
-  private final TwinLog log = new TwinLog(true, false);
+  private final TwinLog log = new TwinLog(true, false, () -> TestObserver.NONE);
 
   @Test
   void onlyAnAssertionThatFailedInOverlappingTwinsIsNamed() {
