@@ -212,6 +212,27 @@ class WorkerContextIT {
   }
 
   @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void theCommandExploreTakesTheOptionsThatTheGuardAdvises() throws IOException {
+    Path log = Files.createFile(directory.resolve("events.log"));
+    Path build =
+        Files.writeString(
+            directory.resolve("mvnw"),
+            "#!/bin/sh\nexec '%s' -cp '%s:%s' RunTests 'LeftOut$Scratch'\n"
+                .formatted(Jdk.running().java(), classes, Exploring.junit()));
+    assertThat(build.toFile().setExecutable(true)).isTrue();
+    String advised = "--allowed-paths=" + log.toRealPath();
+
+    assertThat(user().redflag("explore", "--schedules=3", "./mvnw").stderr()).contains(advised);
+    assertThat(Files.readAllLines(log)).doesNotContain("worker scratch");
+
+    Outcome allowed =
+        user().redflag("explore", "--schedules=3", advised, "--allowed-hosts=db:5432", "./mvnw");
+    assertThat(allowed.status()).as(allowed.stderr()).isZero();
+    assertThat(Files.readAllLines(log)).contains("worker scratch");
+  }
+
+  @Test
   void aClassThatNoWorkerCanSetUpIsExploredInPlace() throws IOException {
     assertThat(assertStatus(0, "--seed 1 --for 1m", "-Dfixed=true LeftOut$OnlyOnce").stderr())
         .contains("add --in-place", "option 'for' had no effect");

@@ -77,6 +77,7 @@ public enum Option {
               ValueType.CLASSES,
               "More hosts whose contents a repeated test may change, each as HOST or HOST:PORT, with * and ? in the host.")
           .defaultText("the servers on loopback that the build starts")
+          .alsoIn(Frontend.EXPLORE)
           .everydayIn(Frontend.DEEP)),
   ALLOWED_PATHS(
       OptionRow.of(
@@ -84,6 +85,7 @@ public enum Option {
               ValueType.ANY_PATHS,
               "More files and directories that a repeated test may change, such as an embedded database.")
           .defaultText("what the build creates, and its own and the temporary directories")
+          .alsoIn(Frontend.EXPLORE)
           .everydayIn(Frontend.DEEP)),
   TWINS(
       OptionRow.of(
