@@ -1,6 +1,6 @@
 package dev.redflag.build;
 
-import dev.redflag.agent.options.PrintedValues;
+import dev.redflag.deep.PrintedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.agent.options.PrintedValues;
+import dev.redflag.deep.PrintedValues;
 import dev.redflag.text.ShellWords;
 import java.util.ArrayList;
 import java.util.List;

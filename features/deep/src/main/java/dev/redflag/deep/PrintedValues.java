@@ -1,14 +1,13 @@
-package dev.redflag.agent.options;
+package dev.redflag.deep;
 
+import dev.redflag.agent.options.OptionNames;
 import dev.redflag.text.ShellWords;
 import java.io.File;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The list of the values that a printed or stored command may keep. Any other could be a secret.
  */
-@NullMarked
 public final class PrintedValues {
   /** The properties that select tests, or that steer the build tool. */
   private static final Pattern KNOWN_NAME =
