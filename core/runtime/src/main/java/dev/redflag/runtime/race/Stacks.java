@@ -265,12 +265,21 @@ public final class Stacks {
     }
     String[] names = new String[held.size()];
     for (int i = 0; i < names.length; i++) {
-      names[i] = held.lock(i).name();
+      names[i] = withoutView(held.lock(i).name());
       if (held.isShared(i)) {
         names[i] += " (shared)";
       }
     }
     return names;
+  }
+
+  /**
+   * Both views of a read-write lock have the name of the one that was taken first. That name itself
+   * cannot change, because it is part of the ids of deadlocks.
+   */
+  private static String withoutView(String lock) {
+    return lock.replace("ReadWriteLock$ReadLock@", "ReadWriteLock@")
+        .replace("ReadWriteLock$WriteLock@", "ReadWriteLock@");
   }
 
   /** How many call chains were taken for histories. */
