@@ -2403,6 +2403,181 @@ public class Repairs {
     }
   }
 
+  // Fix: (story --in-place) and of the data that it stands for
+  public static class FlagBeforeData extends InOrder {
+    private boolean isDone;
+    private String result;
+
+    void finish() {
+      isDone = true;
+      result = "ok";
+    }
+
+    void check() {
+      assertTrue(!isDone || result != null);
+    }
+
+    @Test
+    void before() {
+      both(this::finish, this::check);
+    }
+
+    @Test
+    void after() {
+      both(() -> locked(this::finish), () -> locked(this::check));
+    }
+  }
+
+  // Fix: (story --in-place) a thread-safe class would still allow this order
+  public static class CheckThroughAView extends InOrder {
+    private final List<String> broken = new ArrayList<>();
+    private final List<String> repaired = new ArrayList<>();
+
+    static void book(List<String> seats) {
+      if (Collections.unmodifiableList(seats).isEmpty()) {
+        seats.add(key());
+      }
+    }
+
+    @Test
+    void before() {
+      twice(() -> book(broken));
+      assertEquals(1, broken.size());
+    }
+
+    @Test
+    void after() {
+      twice(() -> locked(() -> book(repaired)));
+      assertEquals(1, repaired.size());
+    }
+
+    @Test
+    void silenced() {
+      List<String> seats = new CopyOnWriteArrayList<>();
+      twice(() -> book(seats));
+      assertEquals(1, seats.size());
+    }
+  }
+
+  // Fix: (story --in-place) takes the lock between the critical section ... Make them one critical
+  // section
+  public static class TwoMonitorSections {
+    private int stock = 1;
+
+    synchronized int left() {
+      return stock;
+    }
+
+    synchronized void take() {
+      stock--;
+    }
+
+    void buy() {
+      if (left() > 0) {
+        take();
+      }
+    }
+
+    synchronized void buyAtOnce() {
+      buy();
+    }
+
+    @Test
+    void before() {
+      twice(this::buy);
+      assertEquals(0, left());
+    }
+
+    @Test
+    void after() {
+      twice(this::buyAtOnce);
+      assertEquals(0, left());
+    }
+  }
+
+  // Fix: (story --in-place) Make them one critical section
+  public static class TwoLockSections {
+    private final Lock lock = new ReentrantLock();
+    private int count;
+
+    void increment() {
+      lock.lock();
+      int seen = count;
+      lock.unlock();
+      lock.lock();
+      count = seen + 1;
+      lock.unlock();
+    }
+
+    void incrementAtOnce() {
+      lock.lock();
+      count++;
+      lock.unlock();
+    }
+
+    @Test
+    void before() {
+      twice(this::increment);
+      assertEquals(2, count);
+    }
+
+    @Test
+    void after() {
+      twice(this::incrementAtOnce);
+      assertEquals(2, count);
+    }
+  }
+
+  // Fix: (story --in-place) the threads wait for locks inside a library
+  public static class NestedCallbacks {
+    private final Library.Stripes stripes = new Library.Stripes();
+
+    void load(int key, int dependency) {
+      stripes.with(key, () -> stripes.with(dependency, () -> {}));
+    }
+
+    @Test
+    void before() {
+      both(() -> load(0, 1), () -> load(1, 0));
+    }
+
+    @Test
+    void after() {
+      both(() -> locked(() -> load(0, 1)), () -> locked(() -> load(1, 0)));
+    }
+  }
+
+  // Fix: (story --in-place) Release that lock before the wait
+  public static class WaitsUnderALock {
+    private final CompletableFuture<String> answer = new CompletableFuture<>();
+    private String last;
+
+    synchronized void reply() {
+      answer.complete("ok");
+    }
+
+    synchronized void awaitUnderLock() {
+      last = answer.join();
+    }
+
+    void await() {
+      String received = answer.join();
+      synchronized (this) {
+        last = received;
+      }
+    }
+
+    @Test
+    void before() {
+      both(this::reply, this::awaitUnderLock);
+    }
+
+    @Test
+    void after() {
+      both(this::reply, this::await);
+    }
+  }
+
   /** A race is reported once, so the first test that has it decides its advice. */
   @TestMethodOrder(MethodOrderer.MethodName.class)
   abstract static class InOrder {}

@@ -56,6 +56,17 @@ public final class Library {
     }
   }
 
+  /** Calls back while it holds the lock of a key's stripe. */
+  public static final class Stripes {
+    private final Object[] locks = {new Object(), new Object()};
+
+    public void with(int key, Runnable callback) {
+      synchronized (locks[key]) {
+        callback.run();
+      }
+    }
+  }
+
   /** Keeps a date format that its users never see. */
   public static final class Style {
     private final java.text.SimpleDateFormat dates = new java.text.SimpleDateFormat("yyyy");

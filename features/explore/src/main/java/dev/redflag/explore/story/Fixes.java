@@ -20,6 +20,8 @@ record Fixes(Outcome outcome, ThreadNames names) {
   private static final Pattern GETTER =
       Pattern.compile(".*\\.(get(?!And)|is|has|contains|size|peek|can)\\w*");
 
+  private static final Pattern LOCKING = Pattern.compile("(try)?([rR]ead|[wW]rite)?[lL]ock\\w*");
+
   /** Returns the repair as a clause, or null if the failure has no known shape. */
   @Nullable String fixOf(List<Interruption> interruptions) {
     Ending.Hang hang = Diagnosis.hangBehind(outcome);
@@ -28,7 +30,8 @@ record Fixes(Outcome outcome, ThreadNames names) {
             Stream.ofNullable(ofHang),
             interruptions.stream().map(this::ofCheckThenAct),
             interruptions.stream().map(Fixes::ofRace),
-            Stream.ofNullable(ofLastRead()))
+            Stream.ofNullable(ofLastRead()),
+            interruptions.stream().map(this::ofTwoSections))
         .flatMap(fixes -> fixes)
         .filter(Objects::nonNull)
         .findFirst()
@@ -44,6 +47,9 @@ record Fixes(Outcome outcome, ThreadNames names) {
     } else if (threads.stream().anyMatch(t -> t.awaited() instanceof Initializers.Claim)) {
       return "move what the class initializer needs into a holder class, or into a method";
     } else if (hang.cause() == Ending.Cause.CYCLE && threads.size() > 1) {
+      if (threads.stream().noneMatch(t -> takesOwnLock(t.step()))) {
+        return ofLibraryLocks();
+      }
       return threads.stream().map(t -> t.step().point().location).distinct().count() == 1
           ? "the threads take the same locks in opposite roles. Order the locks by a unique key, such as an id, and always take the lower one first"
           : "take these locks in the same order on every path, or release one before you take the next";
@@ -55,7 +61,41 @@ record Fixes(Outcome outcome, ThreadNames names) {
         .filter(Objects::nonNull)
         .findFirst()
         .map(Fixes::ofLostWakeUp)
-        .orElse(null);
+        .orElseGet(() -> ofWaitUnderLock(threads));
+  }
+
+  private static boolean takesLock(Decision step) {
+    return step.point().operation == Operation.LOCK
+        || (step.point().operation == Operation.CALL
+            && LOCKING.matcher(step.point().method).matches());
+  }
+
+  private static boolean takesOwnLock(Decision step) {
+    return step.point().project && takesLock(step);
+  }
+
+  private static String ofLibraryLocks() {
+    return "the threads wait for locks inside a library. Upgrade it, or hold one lock of your own around the outermost calls of that library in these stack traces";
+  }
+
+  /** Looks for a thread that waits for an event while it holds a lock that another one needs. */
+  private @Nullable String ofWaitUnderLock(List<Stuck> threads) {
+    for (Stuck blocked : threads) {
+      Thread owner = blocked.owner();
+      for (Stuck holder : threads) {
+        String name = names.quoted(holder.step().thread());
+        if (owner != null
+            && names.quoted(owner).equals(name)
+            && holder.owner() == null
+            && holder.kind() != Stuck.Kind.LOOP) {
+          return takesOwnLock(blocked.step())
+              ? "%s waits%s while it holds the lock that is needed%s. Release that lock before the wait"
+                  .formatted(name, at(holder.step()), at(blocked.step()))
+              : ofLibraryLocks();
+        }
+      }
+    }
+    return null;
   }
 
   private static String ofLostWakeUp(LostWakeUp lost) {
@@ -89,14 +129,44 @@ record Fixes(Outcome outcome, ThreadNames names) {
         String cause =
             "%s changes%s what the check%s has seen, before the step%s. "
                 .formatted(names.quoted(change.thread()), at(change), at(check), at(act));
-        boolean isOneCall = !check.point().project && !act.point().project && !act.entersCall();
         return cause
-            + (isOneCall
-                ? "Both are inside a library: upgrade it, or hold one lock around all calls of that object"
+            + (isOneLibraryCall(check, act)
+                ? ofOneLibraryCall()
                 : "Hold one lock from the check to that step and at the change, or replace both with one atomic operation such as compareAndSet or putIfAbsent");
       }
     }
     return null;
+  }
+
+  /** Looks for a lock that another thread takes before the preempted one takes it again. */
+  private @Nullable String ofTwoSections(Interruption at) {
+    if (at.after().isEmpty() || !takesLock(at.step(at.after().get(0)))) {
+      return null;
+    }
+    int second = at.after().get(0);
+    Decision first =
+        at.before().stream()
+            .filter(own -> at.usesSameObject(own, second))
+            .map(at::step)
+            .reduce((earlier, later) -> later)
+            .orElse(null);
+    Decision other = at.conflictsWith(second).stream().map(at::step).findFirst().orElse(null);
+    if (first == null || other == null) {
+      return null;
+    }
+    return "%s takes the lock between the critical section%s and the next one%s. "
+            .formatted(names.quoted(other.thread()), at(first), at(at.step(second)))
+        + (isOneLibraryCall(first, at.step(second))
+            ? ofOneLibraryCall()
+            : "Make them one critical section, so that the second cannot act on an outdated result of the first");
+  }
+
+  private static boolean isOneLibraryCall(Decision first, Decision second) {
+    return !first.point().project && !second.point().project && !second.entersCall();
+  }
+
+  private static String ofOneLibraryCall() {
+    return "Both are inside a library: upgrade it, or hold one lock around all calls of that object";
   }
 
   /** A synchronized getter is a check, too. */
@@ -129,7 +199,9 @@ record Fixes(Outcome outcome, ThreadNames names) {
   }
 
   private static String ofRace(Decision access) {
-    return "the failure depends on the data race%s, and a volatile field would still allow this order. Hold one lock around each whole use of that variable, or wait until the other thread is done with it"
+    return (access.operation() == Operation.CALL
+            ? "the failure depends on the data race%s, and a thread-safe class would still allow this order. Hold one lock around each whole use of that object, from the first check to the last call, or wait until the other thread is done with it"
+            : "the failure depends on the data race%s, and a volatile field would still allow this order. Hold one lock around each whole use of that variable and of the data that it stands for, or wait until the other thread is done with them")
         .formatted(at(access));
   }
 

@@ -54,12 +54,17 @@ record Interruption(Trace trace, List<Integer> before, List<Integer> between, Li
     return trace.steps().get(index);
   }
 
-  /** Returns the steps of the other threads that use the same object or variable as a step. */
+  /** Returns true if two steps are known to use the same object or variable. */
   @SuppressWarnings("ReferenceEquality")
+  boolean usesSameObject(int one, int other) {
+    Object target = trace.target(one);
+    return target != null && trace.target(other) == target;
+  }
+
+  /** Returns the steps of the other threads that use the same object or variable as a step. */
   List<Integer> conflictsWith(int own) {
-    Object target = trace.target(own);
     return between.stream()
-        .filter(other -> target != null && trace.target(other) == target)
+        .filter(other -> usesSameObject(own, other))
         .filter(other -> !step(own).point().reads || !step(other).point().reads)
         .toList();
   }
