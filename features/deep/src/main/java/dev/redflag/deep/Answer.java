@@ -158,7 +158,8 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
   }
 
   private static boolean isCutOff(ExploredTest test) {
-    return (!test.isExplored() && !StepLedger.isLossOfWorker(String.valueOf(test.reason())))
+    return (!test.isExplored()
+            && (test.isOutOfTime() || ExploredTest.NONE_ENDED.equals(test.reason())))
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 
@@ -185,12 +186,18 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
       sentences.add(
           "The locks are taken in " + String.join(", ", Entries.lockingMethodsOf(result)) + ".");
     }
-    if (result instanceof Failure failure && failure.suspected()) {
-      sentences.addAll(failure.notes());
+    if (result instanceof Failure failure) {
+      List<String> variables = Entries.racesBehind(failure, run);
+      if (!variables.isEmpty()) {
+        sentences.add("The same entry covers the race on " + FirstNames.of(variables) + ".");
+      }
     } else if (result instanceof Finding finding && finding.context().doubt() != null) {
       sentences.add(finding.context().doubt());
     } else if (result instanceof RowRace race && race.doubt() != null) {
       sentences.add("It is only suspected, because " + race.doubt() + ".");
+    }
+    if (result instanceof Failure failure && failure.suspected()) {
+      sentences.addAll(failure.notes());
     } else if (result.fix() != null) {
       sentences.add(Failure.FIX + result.fix() + ".");
     }

@@ -145,6 +145,15 @@ final class Entries {
     return causes;
   }
 
+  /** Returns the variables of the data races that have no entry because a failure is their harm. */
+  static List<String> racesBehind(Failure failure, Run run) {
+    return run.findings().stream()
+        .filter(finding -> finding.kind().isRace() && explains(finding, failure))
+        .map(RaceGroup::subject)
+        .distinct()
+        .toList();
+  }
+
   /**
    * Returns true if a failure is the harm of a finding, or a hang in all methods of its deadlock.
    */

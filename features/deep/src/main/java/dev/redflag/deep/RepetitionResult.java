@@ -66,7 +66,7 @@ record RepetitionResult(
     Map<String, Long> planned = repetition.testsOf(step);
     TestOutcomes outcomes = new TestOutcomes(step, planned.keySet(), lines, repetition.origin);
     if (step == DeepStep.EXPLORATION && run.exploration() != null && hasEnded) {
-      outcomes.addSearches(run.exploration().tests());
+      outcomes.addSearches(run.exploration().tests(), repetition.isInPlace);
     }
     // Twins that follow rehearsals are skipped if the project's order of classes puts them first.
     if (hasEnded && step == repetition.step && !outcomes.misses().containsValue(Miss.HUNG)) {

@@ -71,7 +71,7 @@ final class TestOutcomes {
     return linesOf(kind)
         .map(TestLog.Line::subject)
         .filter(planned::contains)
-        .collect(Collectors.toSet());
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private Stream<TestLog.Line> linesOf(Kind... kinds) {
@@ -90,12 +90,24 @@ final class TestOutcomes {
     }
   }
 
-  /** Leaves out the passed tests for which no search has run a schedule. */
-  void addSearches(List<ExploredTest> searches) {
+  /**
+   * Adds the searches of exploration, and leaves out the passed tests that ran under no schedule.
+   *
+   * @param isInPlace whether the schedules have replaced a test's own run. Otherwise a flaky test
+   *     may fail that run, and has still been explored.
+   */
+  void addSearches(List<ExploredTest> searches, boolean isInPlace) {
     Set<String> unexplored = new HashSet<>(passed);
-    searches.stream()
-        .filter(ExploredTest::isExplored)
-        .forEach(search -> unexplored.remove(TestPlan.keyOf(search.test())));
+    for (ExploredTest search : searches) {
+      String test = TestPlan.keyOf(search.test());
+      if (search.isExplored()) {
+        unexplored.remove(test);
+        if (!isInPlace && misses.get(test) == Miss.FAILED) {
+          misses.remove(test);
+          passed.add(test);
+        }
+      }
+    }
     unexplored.forEach(test -> add(test, Miss.NOT_EXPLORED, ""));
     for (ExploredTest search : searches) {
       String test = TestPlan.keyOf(search.test());

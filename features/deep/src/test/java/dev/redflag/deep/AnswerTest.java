@@ -8,6 +8,7 @@ import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.AccessContext;
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
@@ -51,6 +52,12 @@ class AnswerTest {
                 explored("A#long", 94, Stopped.TIME),
                 explored("A#small", 2, Stopped.NOTHING_NEW)))
         .contains("Exploration ran fewer than 10 schedules for 3 of 5 concurrent tests");
+  }
+
+  @Test
+  void moreTimeIsNotAdvisedForATestThatCannotBeExplored() {
+    assertThat(answerAfter(ExploredTest.notExplored("A#a", "it fails under every schedule")))
+        .doesNotContain("larger total");
   }
 
   @Test
@@ -182,6 +189,26 @@ class AnswerTest {
         accessIn(method),
         accessIn(otherMethod),
         context);
+  }
+
+  @Test
+  void aSuspectedEntryHasItsDoubtAndItsFix() {
+    Finding race = finding(Finding.Kind.FIELD, "Cart.total", "Maybe not.", "Cart.a", "Cart.b");
+
+    assertThat(new Answer(runWith(List.of(), race), FailurePolicy.ALL, any -> "").text(List.of()))
+        .containsSubsequence("Maybe not.", "Fix: " + race.fix());
+  }
+
+  @Test
+  void aFailureNamesTheRaceThatHasNoEntryOfItsOwn() {
+    Failure failure = failure("A#a", Failure.Kind.EXCEPTION, "", List.of(), null);
+    Finding race = finding(Finding.Kind.FIELD, "Cart.total", null, "Cart.a", "Cart.b");
+    Evidence harm = Evidence.of(race).withOutcome("A schedule failed.", failure.message());
+    Run run = runWith(List.of(failure), race.withContext(race.context().withEvidence(harm)));
+
+    assertThat(new Answer(run, FailurePolicy.ALL, any -> "").text(List.of()))
+        .contains("The same entry covers the race on Cart.total.")
+        .doesNotContain("2. ");
   }
 
   private static Finding deadlock(String method, String otherMethod) {

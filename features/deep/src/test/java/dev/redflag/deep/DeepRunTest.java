@@ -595,6 +595,17 @@ class DeepRunTest {
   }
 
   @Test
+  void aFlakyTestThatFailsItsOwnRepetitionHasStillBeenExplored() throws Exception {
+    passed("A#a", 0, "ENTERED 1", "CONCURRENT 1");
+    outcome = test -> "FAILED\tA#a\t";
+    ExploredTest search =
+        new ExploredTest("A#a", 3, 3, 0, 0, ExploredTest.Stopped.FAILURE, null, null, null);
+    reported = NOTHING.withExploration(Exploration.of(search, 1, List.of(), Map.of()));
+    execute(Map.of(Option.TWINS, "false"));
+    assertThat(answer).contains("Exploration finished 1 of 1 test.").doesNotContain("A#a");
+  }
+
+  @Test
   void aTestThatFailsAfterARehearsalIsNamedWithItsException() throws Exception {
     Stream.of("A#a", "A#b").forEach(test -> passed(test, 0, "WRITER " + test));
     outcome =

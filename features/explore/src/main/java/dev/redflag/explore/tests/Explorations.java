@@ -202,8 +202,8 @@ final class Explorations {
               + exploration.failures().get(0).id()
               + " shows one that fails";
     }
-    RunNotices.add(
-        Notice.Kind.WARNING, entry.test() + " failed in its ordinary run" + conclusion + ".");
+    String when = options.deep() ? "when it was repeated" : "in its ordinary run";
+    RunNotices.add(Notice.Kind.WARNING, entry.test() + " failed " + when + conclusion + ".");
     if (explored.undecided() == null) {
       return explored;
     }
