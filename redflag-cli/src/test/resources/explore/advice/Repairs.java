@@ -2578,6 +2578,26 @@ public class Repairs {
     }
   }
 
+  // Fix: (story --in-place) Release that lock before the wait
+  public static class WaitsInACallback {
+    private final Library.Stripes stripes = new Library.Stripes();
+    private final CompletableFuture<String> answer = new CompletableFuture<>();
+
+    void reply() {
+      stripes.with(0, () -> answer.complete("ok"));
+    }
+
+    @Test
+    void before() {
+      both(this::reply, () -> stripes.with(0, () -> answer.join()));
+    }
+
+    @Test
+    void after() {
+      both(this::reply, () -> stripes.with(0, answer.join()::length));
+    }
+  }
+
   /** A race is reported once, so the first test that has it decides its advice. */
   @TestMethodOrder(MethodOrderer.MethodName.class)
   abstract static class InOrder {}

@@ -88,7 +88,7 @@ record Fixes(Outcome outcome, ThreadNames names) {
             && names.quoted(owner).equals(name)
             && holder.owner() == null
             && holder.kind() != Stuck.Kind.LOOP) {
-          return takesOwnLock(blocked.step())
+          return (takesOwnLock(blocked.step()) || holder.step().point().project)
               ? "%s waits%s while it holds the lock that is needed%s. Release that lock before the wait"
                   .formatted(name, at(holder.step()), at(blocked.step()))
               : ofLibraryLocks();
