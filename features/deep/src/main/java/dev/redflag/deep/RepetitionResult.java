@@ -71,7 +71,9 @@ record RepetitionResult(
     // Twins that follow rehearsals are skipped if the project's order of classes puts them first.
     if (hasEnded && step == repetition.step && !outcomes.misses().containsValue(Miss.HUNG)) {
       long now = System.currentTimeMillis();
-      planned.keySet().stream().filter(test -> now < planned.get(test)).forEach(outcomes::addTurn);
+      planned.entrySet().stream()
+          .filter(lastStart -> now < lastStart.getValue())
+          .forEach(lastStart -> outcomes.addTurn(lastStart.getKey()));
     }
     Map<String, Miss> missed = outcomes.misses();
     Set<String> passed = outcomes.passed();
