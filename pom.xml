@@ -7,7 +7,7 @@
 
   <groupId>dev.redflag</groupId>
   <artifactId>redflag</artifactId>
-  <version>0.11.0</version>
+  <version>0.12.0</version>
   <packaging>pom</packaging>
 
   <name>Redflag</name>

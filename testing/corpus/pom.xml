@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.redflag</groupId>
     <artifactId>redflag</artifactId>
-    <version>0.11.0</version>
+    <version>0.12.0</version>
     <relativePath>../..</relativePath>
   </parent>
 
