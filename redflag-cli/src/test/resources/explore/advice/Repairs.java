@@ -2459,6 +2459,64 @@ public class Repairs {
     }
   }
 
+  // Fix: (story --in-place) the collection changes during its use at Repairs$ChangeInALoop.sum ...
+  // Use a concurrent one
+  public static class ChangeInALoop extends InOrder {
+    static void sum(Map<String, Integer> counts) {
+      int sum = 0;
+      for (int count : counts.values()) {
+        sum += count;
+      }
+      assertTrue(sum >= 3);
+    }
+
+    static Map<String, Integer> filled(Map<String, Integer> counts) {
+      counts.putAll(Map.of("a", 1, "b", 2));
+      return counts;
+    }
+
+    @Test
+    void before() {
+      Map<String, Integer> counts = filled(new HashMap<>());
+      both(() -> sum(counts), () -> locked(() -> counts.put("c", 3)));
+    }
+
+    @Test
+    void after() {
+      Map<String, Integer> concurrent = filled(new ConcurrentHashMap<>());
+      both(() -> sum(concurrent), () -> concurrent.put("c", 3));
+      Map<String, Integer> guarded = filled(new HashMap<>());
+      both(() -> locked(() -> sum(guarded)), () -> locked(() -> guarded.put("c", 3)));
+    }
+  }
+
+  // Fix: (story --in-place) during its use at Repairs$ChangeBehindAFuture.notifyEach
+  public static class ChangeBehindAFuture extends InOrder {
+    static void notifyEach(List<Runnable> listeners) {
+      for (Runnable listener : listeners) {
+        listener.run();
+      }
+    }
+
+    static void addWhileNotifying(List<Runnable> listeners) throws Exception {
+      listeners.add(() -> {});
+      FutureTask<Void> notifying = new FutureTask<>(() -> notifyEach(listeners), null);
+      start(notifying);
+      listeners.add(() -> {});
+      notifying.get();
+    }
+
+    @Test
+    void before() throws Exception {
+      addWhileNotifying(Collections.synchronizedList(new ArrayList<>()));
+    }
+
+    @Test
+    void after() throws Exception {
+      addWhileNotifying(new CopyOnWriteArrayList<>());
+    }
+  }
+
   // Fix: (story --in-place) takes the lock between the critical section ... Make them one critical
   // section
   public static class TwoMonitorSections {

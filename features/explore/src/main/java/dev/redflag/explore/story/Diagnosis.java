@@ -11,7 +11,9 @@ import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,12 +76,22 @@ public record Diagnosis(
     return (waits > 1 || others.isEmpty()) ? null : new Ending.Hang(Ending.Cause.BLOCKED, others);
   }
 
+  /** Returns the exception that has ended a schedule, if one has, followed by its first causes. */
+  static List<Throwable> causesOf(Ending ending) {
+    return ending instanceof Ending.Thrown thrown
+        ? Stream.iterate(thrown.error(), Objects::nonNull, Throwable::getCause)
+            .limit(MAX_CAUSES)
+            .toList()
+        : List.of();
+  }
+
   private static Diagnosis ofException(
       String subject, Ending.Thrown thrown, Ending.@Nullable Hang blocked, ThreadNames names) {
     List<String> details = new ArrayList<>();
     String location = "";
-    Throwable error = thrown.error();
-    for (int depth = 0; error != null && depth < MAX_CAUSES; depth++, error = error.getCause()) {
+    List<Throwable> causes = causesOf(thrown);
+    for (int depth = 0; depth < causes.size(); depth++) {
+      Throwable error = causes.get(depth);
       if (depth > 0) {
         details.add("Caused by: " + summary(error));
       }

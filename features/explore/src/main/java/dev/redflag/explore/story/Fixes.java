@@ -1,5 +1,6 @@
 package dev.redflag.explore.story;
 
+import dev.redflag.analysis.finding.Frames;
 import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.schedule.Carriers;
@@ -9,6 +10,8 @@ import dev.redflag.explore.runtime.schedule.Initializers;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.replay.Operation;
+import java.util.Comparator;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -28,6 +31,7 @@ record Fixes(Outcome outcome, ThreadNames names) {
     String ofHang = hang == null ? null : ofHang(hang);
     return Stream.of(
             Stream.ofNullable(ofHang),
+            Diagnosis.causesOf(outcome.ending()).stream().map(Fixes::ofChangedCollection),
             interruptions.stream().map(this::ofCheckThenAct),
             interruptions.stream().map(Fixes::ofRace),
             Stream.ofNullable(ofLastRead()),
@@ -114,6 +118,18 @@ record Fixes(Outcome outcome, ThreadNames names) {
     };
   }
 
+  /** Looks for a collection of the JDK that has noticed a change while the project used it. */
+  private static @Nullable String ofChangedCollection(Throwable error) {
+    List<String> frames = Diagnosis.framesOf(List.of(error.getStackTrace()));
+    String user = frames.stream().filter(frame -> !Frames.isJdk(frame)).findFirst().orElse("");
+    return (error instanceof ConcurrentModificationException
+            && ProjectCode.containsFrame(user)
+            && Frames.isJdk(frames.get(0)))
+        ? "the collection changes during its use%s. Use a concurrent one, such as ConcurrentHashMap or CopyOnWriteArrayList. If another thread changes it, you can instead hold one lock around each change and each whole iteration"
+            .formatted(FailureText.at(user))
+        : null;
+  }
+
   /** Looks for a check whose result another thread makes obsolete before the next step. */
   private @Nullable String ofCheckThenAct(Interruption at) {
     for (int i = at.before().size() - 1; i >= 0 && !at.after().isEmpty(); i--) {
@@ -176,11 +192,13 @@ record Fixes(Outcome outcome, ThreadNames names) {
             && GETTER.matcher(Point.methodOf(step.point().location)).matches());
   }
 
-  /** Looks for a racy access next to the switch, whose variable another thread uses meanwhile. */
+  /**
+   * Looks for the last racy access near the switch whose variable another thread uses meanwhile.
+   */
   private static @Nullable String ofRace(Interruption at) {
     return Stream.concat(at.after().stream().limit(1), at.before().stream())
         .filter(own -> at.step(own).point().racy && !at.conflictsWith(own).isEmpty())
-        .findFirst()
+        .max(Comparator.naturalOrder())
         .map(own -> ofRace(at.step(own)))
         .orElse(null);
   }
