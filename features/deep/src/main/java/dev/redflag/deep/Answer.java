@@ -158,8 +158,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
   }
 
   private static boolean isCutOff(ExploredTest test) {
-    return (!test.isExplored()
-            && (test.isOutOfTime() || ExploredTest.NONE_ENDED.equals(test.reason())))
+    return (!test.isExplored() && ExploredTest.needsMoreTime(test.reason()))
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 

@@ -158,7 +158,8 @@ final class StepLedger {
       return null;
     }
     String advice =
-        suite.adviceForServers()
+        "They may be flaky, or may not tolerate a second run. "
+            + suite.adviceForServers()
             + " Otherwise name them in not-repeated, or set the option "
             + step.option.key()
             + " to false.";
@@ -254,7 +255,7 @@ final class StepLedger {
   }
 
   private static String adviceFor(Miss miss, String detail) {
-    if (miss != Miss.NOT_EXPLORED || detail.isEmpty() || detail.equals(ExploredTest.OUT_OF_TIME)) {
+    if (miss != Miss.NOT_EXPLORED || detail.isEmpty() || ExploredTest.needsMoreTime(detail)) {
       return miss.advice;
     }
     return detail.contains("OutOfMemoryError")

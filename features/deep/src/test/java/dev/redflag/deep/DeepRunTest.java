@@ -768,6 +768,20 @@ class DeepRunTest {
   }
 
   @Test
+  void aTestOfWhichNoScheduleEndedIsAdvisedMoreTime() throws Exception {
+    passed("A#a", 0, "CONCURRENT 1");
+    List<ExploredTest> tests = List.of(ExploredTest.notExplored("A#a", ExploredTest.NONE_ENDED));
+    Exploration none = new Exploration(0, 0, 0, 0, List.of(), Map.of(), tests);
+    reported = new Run(TOOL, List.of(), Coverage.NONE, List.of(), none, null, null);
+
+    execute(Map.of(Option.TWINS, "false"));
+
+    assertThat(answer)
+        .contains(ExploredTest.NONE_ENDED, "larger total")
+        .doesNotContain("More time would not");
+  }
+
+  @Test
   void theTestsOfAnotherEngineAreCountedAsLeftOut() throws Exception {
     passed("Spec#a", 0, "OTHER_ENGINE ", "ENTERED 1");
     passed("B#b", 0, "ENTERED 2");

@@ -64,6 +64,11 @@ public record ExploredTest(
     return OUT_OF_TIME.equals(reason);
   }
 
+  /** Returns true if a test that was not explored for this reason may be with more time. */
+  public static boolean needsMoreTime(@Nullable String reason) {
+    return OUT_OF_TIME.equals(reason) || NONE_ENDED.equals(reason);
+  }
+
   /** Returns true if a worker could not set the test up, so that only the test JVM can. */
   public boolean hasFailedInWorker() {
     return reason != null && reason.startsWith(FAILED_IN_WORKER);

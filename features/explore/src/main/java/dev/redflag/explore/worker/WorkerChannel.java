@@ -6,6 +6,7 @@ import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.file.WholeFile;
@@ -118,8 +119,7 @@ public final class WorkerChannel {
 
   /** Runs the search or the replay of a request, and answers it. */
   public void serve(Request request, Subject subject) throws IOException {
-    SearchResult start =
-        SearchResult.notExplored(subject.name(), "no schedule ended within its limits");
+    SearchResult start = SearchResult.notExplored(subject.name(), ExploredTest.NONE_ENDED);
     reply(request, State.RUNNING, start, null);
     Limits limits = request.limits();
     if (limits != null) {
