@@ -30,7 +30,7 @@ class ContractsIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    Exploring.compile(Jdk.running(), "contracts", classes, classes.toString());
+    Exploring.compile(Jdk.oldest(), "contracts", classes, classes.toString());
   }
 
   static List<Jdk> jdks() {

@@ -26,7 +26,7 @@ public record Exploring(Jdk jdk, Path directory, Path classes) {
   static void compile(Path classes) {
     List<Path> sources =
         Stream.of("Bugs", "Edges", "Interpreter").map(n -> SOURCES.resolve(n + ".java")).toList();
-    Javac.compile(Jdk.running(), sources, classes);
+    Javac.compile(Jdk.oldest(), sources, classes);
   }
 
   /** Compiles all sources in a directory of the resources. */

@@ -28,7 +28,7 @@ class KindsOfBugIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    Exploring.compile(Jdk.running(), "programs", classes, classes.toString());
+    Exploring.compile(Jdk.oldest(), "programs", classes, classes.toString());
   }
 
   static List<Jdk> jdks() {

@@ -28,7 +28,7 @@ class PlainBugsIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    Exploring.compile(Jdk.running(), "search", classes, classes.toString());
+    Exploring.compile(Jdk.oldest(), "search", classes, classes.toString());
   }
 
   static List<Jdk> jdks() {

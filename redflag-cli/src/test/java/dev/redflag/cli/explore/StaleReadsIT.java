@@ -46,9 +46,9 @@ class StaleReadsIT {
 
   @BeforeAll
   static void compile() throws IOException {
-    Exploring.compile(Jdk.running(), "memory", classes, Exploring.junit());
+    Exploring.compile(Jdk.oldest(), "memory", classes, Exploring.junit());
     Javac.compile(
-        Jdk.running(),
+        Jdk.oldest(),
         List.of(Exploring.SOURCES.resolve("tests/RunTests.java")),
         classes,
         "-cp",

@@ -36,8 +36,8 @@ class WorkerIT {
   @BeforeAll
   static void compile() throws IOException {
     String classPath = classes + File.pathSeparator + Exploring.junit();
-    Exploring.compile(Jdk.running(), "programs", classes, classPath);
-    Exploring.compile(Jdk.running(), "tests", classes, classPath);
+    Exploring.compile(Jdk.oldest(), "programs", classes, classPath);
+    Exploring.compile(Jdk.oldest(), "tests", classes, classPath);
   }
 
   static List<Jdk> jdks() {

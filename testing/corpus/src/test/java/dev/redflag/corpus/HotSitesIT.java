@@ -76,7 +76,7 @@ class HotSitesIT {
     }
     Path turns = Files.writeString(directory.resolve("Turns.java"), RandomProgram.TURNS);
     Path classes = directory.resolve("classes");
-    Javac.compile(Jdk.running(), List.of(source, turns), classes, "-nowarn");
+    Javac.compile(Jdk.oldest(), List.of(source, turns), classes, "-nowarn");
     RandomProgram.pack(classes);
   }
 

@@ -62,6 +62,14 @@ public record Jdk(Path home, int feature) {
     return List.of(found.get(only));
   }
 
+  /** Returns the JDK whose class files run on the running JDK and on each of {@link #all}. */
+  public static Jdk oldest() {
+    return all().stream()
+        .filter(jdk -> jdk.feature < running().feature)
+        .findFirst()
+        .orElse(running());
+  }
+
   private static List<Path> candidates() {
     List<Path> homes = new ArrayList<>();
     for (String home : System.getProperty(PROPERTY, "").split(File.pathSeparator)) {
