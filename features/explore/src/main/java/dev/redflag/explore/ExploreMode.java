@@ -12,6 +12,7 @@ import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.ExplorationLog;
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.explore.ReplayContext;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -117,7 +118,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     IoHooks.install(new JdkDescriptors());
     // The transformer uses it, and JDK classes that load inside a transformer are not instrumented.
     Memory.U.ensureClassInitialized(ScheduleLoader.class);
-    points.prepare(instrumentation.getAllLoadedClasses());
+    points.prepare(CodeOrigin.loadedClasses(instrumentation));
     Runnable finish = full.starter().start(context);
     LoneThread.endForGood(); // Every access can matter in some schedule.
     instrumentation.addTransformer(points, true);
@@ -131,7 +132,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     Set<Class<?>> done = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       List<Class<?>> wanted = new ArrayList<>();
-      for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+      for (Class<?> type : CodeOrigin.loadedClasses(instrumentation)) {
         if (ExploreWeaver.concernsJdk(type.getName().replace('.', '/'))
             && instrumentation.isModifiableClass(type)
             && done.add(type)) {

@@ -1,6 +1,7 @@
 package dev.redflag.predict;
 
 import dev.redflag.agent.lifecycle.DiagnosticCommands;
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.predict.BlockedThreads.Holder;
 import dev.redflag.predict.BlockedThreads.Wait;
 import dev.redflag.runtime.thread.ThreadState;
@@ -133,7 +134,7 @@ final class InitializerWaits {
     }
     Set<String> supertypes = new HashSet<>();
     int namesakes = 0;
-    for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> loaded : CodeOrigin.loadedClasses(instrumentation)) {
       if (loaded.getName().equals(name)) {
         namesakes++;
         addSupertypes(loaded, supertypes);

@@ -9,6 +9,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.IdleOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.TestFailures;
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Twinning;
@@ -117,7 +118,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
             new Rounds(
                 roles,
                 log,
-                instrumentation::getAllLoadedClasses,
+                () -> CodeOrigin.loadedClasses(instrumentation),
                 guard,
                 !scheduled && !Debugger.isPresent());
         TwinSelection selection =

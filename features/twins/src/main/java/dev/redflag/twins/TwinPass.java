@@ -89,7 +89,7 @@ record TwinPass(
   /** Instruments the classes that were loaded before the first test with {@code @Twins}. */
   void applyToLoaded(Instrumentation instrumentation) {
     List<Class<?>> loaded = new ArrayList<>();
-    for (Class<?> type : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> type : CodeOrigin.loadedClasses(instrumentation)) {
       ClassLoader loader = type.getClassLoader();
       if (instrumentation.isModifiableClass(type)
           && CodeOrigin.isProgram(type)

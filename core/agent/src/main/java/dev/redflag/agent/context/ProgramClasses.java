@@ -98,7 +98,7 @@ final class ProgramClasses {
 
   /** Returns the names of the loaded classes in the package of a class. */
   List<String> loadedBeside(String className) {
-    if (stale && instrumentation.getAllLoadedClasses().length != scannedClasses) {
+    if (stale && CodeOrigin.loadedClasses(instrumentation).length != scannedClasses) {
       scan();
     }
     String prefix = className.substring(0, className.lastIndexOf('.') + 1);
@@ -162,7 +162,7 @@ final class ProgramClasses {
   private void scan() {
     stale = false;
     loaded.clear();
-    Class<?>[] all = instrumentation.getAllLoadedClasses();
+    Class<?>[] all = CodeOrigin.loadedClasses(instrumentation);
     for (Class<?> c : all) {
       if (CodeOrigin.isProgram(c) && !c.isArray() && !c.isHidden()) {
         loaded.putIfAbsent(c.getName(), new WeakReference<>(c));

@@ -29,7 +29,7 @@ public final class UnusedPatterns {
   public static List<String> find(Scope scope, Instrumentation instrumentation) {
     if (!scope.unmatchedPatterns().isEmpty()) {
       // A sampling detector has not asked the scope about every class.
-      for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+      for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
         if (!c.isArray() && CodeOrigin.isProgram(c)) {
           scope.of(c.getName());
         }

@@ -1,5 +1,6 @@
 package dev.redflag.agent.output;
 
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
@@ -134,7 +135,7 @@ public final class CoverageReport {
   private static void hidden(Instrumentation instrumentation, List<Untouched> untouched) {
     Set<String> names = new LinkedHashSet<>();
     int unlisted = 0;
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       if (c.isHidden() && c.getClassLoader() != null && !isGeneratedByJdk(c.getName())) {
         String name = NormalizedNames.className(c.getName());
         if (names.size() < HIDDEN) {

@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
+import java.lang.instrument.Instrumentation;
 import org.objectweb.asm.ClassReader;
 
 /**
@@ -44,6 +45,12 @@ public final class CodeOrigin {
     return moduleName.startsWith("java.")
         || moduleName.startsWith("jdk.")
         || loader == ClassLoader.getPlatformClassLoader();
+  }
+
+  /** Returns the loaded classes. A daemon thread that runs while the JVM exits gets none. */
+  public static Class<?>[] loadedClasses(Instrumentation instrumentation) {
+    Class<?>[] classes = instrumentation.getAllLoadedClasses();
+    return classes == null ? new Class<?>[0] : classes;
   }
 
   /** Returns true if a loaded class belongs neither to the JDK nor to Redflag. */

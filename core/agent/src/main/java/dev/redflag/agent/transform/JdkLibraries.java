@@ -114,7 +114,7 @@ public final class JdkLibraries {
     if (!jdkScope.namesClasses()) {
       return;
     }
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       String name = c.getName().replace('.', '/');
       if (c.isArray()
           || c.isHidden()

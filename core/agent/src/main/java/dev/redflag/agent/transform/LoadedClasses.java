@@ -42,7 +42,7 @@ public final class LoadedClasses {
   public void weave() {
     for (int round = 0; round < ROUNDS; round++) {
       List<Class<?>> wanted = new ArrayList<>();
-      for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+      for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
         boolean isNew = done.add(c);
         if (isNew && isWanted(c)) {
           wanted.add(c);

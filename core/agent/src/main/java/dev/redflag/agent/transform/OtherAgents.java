@@ -41,7 +41,7 @@ public final class OtherAgents {
       return;
     }
     Map<CodeSource, Boolean> agentJars = new HashMap<>();
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       ClassLoader loader = c.getClassLoader();
       if (loader == null || loader instanceof AgentLoader) {
         continue;

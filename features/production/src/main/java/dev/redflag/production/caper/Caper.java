@@ -5,6 +5,7 @@ import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.transform.ClassCaches;
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.instrument.config.Coverage;
@@ -173,7 +174,7 @@ public final class Caper {
     if (escape) {
       HiddenClasses.weaver(transformer);
     }
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       String name = c.getName().replace('.', '/');
       boolean jdk = escape && CaperTransformer.concerns(name);
       boolean program =

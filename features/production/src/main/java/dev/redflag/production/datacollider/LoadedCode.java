@@ -112,7 +112,7 @@ final class LoadedCode {
 
   /** Looks which classes were loaded since the last time. */
   void scan() {
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       if (c.isArray() || c.isPrimitive() || c.getClassLoader() == null) {
         continue;
       }

@@ -1,5 +1,6 @@
 package dev.redflag.production.datacollider;
 
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.production.runtime.sampling.ConflictExcuse;
 import dev.redflag.runtime.race.RaceRecord;
 import java.lang.instrument.Instrumentation;
@@ -43,7 +44,7 @@ final class OptimisticReads implements ConflictExcuse {
             .filter(access -> !access.write())
             .flatMap(access -> Arrays.stream(access.stack()))
             .toList();
-    Class<?>[] loaded = instrumentation.getAllLoadedClasses();
+    Class<?>[] loaded = CodeOrigin.loadedClasses(instrumentation);
     if (Arrays.stream(loaded)
         .noneMatch(c -> c.getName().equals("java.util.concurrent.locks.StampedLock"))) {
       return false;

@@ -282,7 +282,7 @@ public final class Reweaver implements ClassFileTransformer {
    */
   public synchronized void announcePreloaded(Predicate<Class<?>> wanted) {
     List<Class<?>> classes = new ArrayList<>();
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       if (!c.isArray() && CodeOrigin.isProgram(c) && wanted.test(c)) {
         classes.add(c);
       }
@@ -302,7 +302,7 @@ public final class Reweaver implements ClassFileTransformer {
       wanted.add(name.replace('/', '.'));
     }
     List<Class<?>> classes = new ArrayList<>();
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       if (wanted.contains(c.getName())
           && !OtherAgents.own(c)
           && instrumentation.isModifiableClass(c)) {

@@ -1,6 +1,7 @@
 package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
@@ -57,7 +58,7 @@ final class IneffectiveRules implements Runnable {
   @Override
   public void run() {
     Set<String> loaded = new HashSet<>();
-    for (Class<?> c : instrumentation.getAllLoadedClasses()) {
+    for (Class<?> c : CodeOrigin.loadedClasses(instrumentation)) {
       loaded.add(c.getName());
     }
     if (cache == null || !custom.byClass().isEmpty()) {
