@@ -71,7 +71,7 @@ class RowsIT {
                 "FeedsTests")
             .map(name -> SOURCES.resolve(name + ".java"))
             .toList();
-    Javac.compile(Jdk.running(), files, classes, "-g", "-nowarn", "-proc:none", "-cp", classPath());
+    Javac.compile(Jdk.oldest(), files, classes, "-g", "-nowarn", "-proc:none", "-cp", classPath());
   }
 
   private Outcome redflag(List<String> arguments) {
