@@ -47,7 +47,7 @@ public final class CodeOrigin {
         || loader == ClassLoader.getPlatformClassLoader();
   }
 
-  /** Returns the loaded classes. A daemon thread that runs while the JVM exits gets none. */
+  /** Returns the loaded classes, or an empty array if the JVM is in the last phase of its exit. */
   public static Class<?>[] loadedClasses(Instrumentation instrumentation) {
     Class<?>[] classes = instrumentation.getAllLoadedClasses();
     return classes == null ? new Class<?>[0] : classes;

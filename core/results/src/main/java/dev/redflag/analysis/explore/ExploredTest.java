@@ -64,7 +64,7 @@ public record ExploredTest(
     return OUT_OF_TIME.equals(reason);
   }
 
-  /** Returns true if a test that was not explored for this reason may be with more time. */
+  /** Returns true if more time may help a test that was not explored for this reason. */
   public static boolean needsMoreTime(@Nullable String reason) {
     return OUT_OF_TIME.equals(reason) || NONE_ENDED.equals(reason);
   }
