@@ -45,6 +45,9 @@ final class OptimisticReads implements ConflictExcuse {
             .flatMap(access -> Arrays.stream(access.stack()))
             .toList();
     Class<?>[] loaded = CodeOrigin.loadedClasses(instrumentation);
+    if (loaded.length == 0) {
+      return !frames.isEmpty(); // In an exiting JVM, nothing shows that a read is not optimistic.
+    }
     if (Arrays.stream(loaded)
         .noneMatch(c -> c.getName().equals("java.util.concurrent.locks.StampedLock"))) {
       return false;
