@@ -7,6 +7,7 @@ import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
 import dev.redflag.fleet.StoreException;
 import dev.redflag.text.Spelling;
+import dev.redflag.text.Throwables;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class Main {
       command.getErr().println("redflag: " + e.getMessage() + ".");
       return status;
     }
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+    for (Throwable cause : Throwables.chainOf(e)) {
       if (cause instanceof OutOfMemoryError memory) {
         throw memory;
       }

@@ -2,10 +2,10 @@ package dev.redflag.agent.tests;
 
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.text.TestPattern;
+import dev.redflag.text.Throwables;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class TestControls {
   private static final String ANNOTATION = "dev.redflag.junit.DisabledUnderRedflag";
   public static final String REASON = "disabled under Redflag";
-
-  private static final int MAX_CAUSES = 50;
 
   private final List<String> patterns;
   private final BiConsumer<Notice.Kind, String> notices;
@@ -151,8 +149,7 @@ public final class TestControls {
   /** Returns true if a database has refused a statement's text, which no delay can cause. */
   private static boolean isWrongSql(@Nullable Object thrown) {
     return thrown instanceof Throwable failure
-        && Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-            .limit(MAX_CAUSES)
+        && Throwables.chainOf(failure).stream()
             .anyMatch(
                 cause ->
                     Reflective.declared(cause.getClass(), "getSQLState", 0) != null

@@ -8,23 +8,21 @@ import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.runtime.thread.Contacts;
 import dev.redflag.runtime.thread.TestCase;
+import dev.redflag.text.Throwables;
 import java.redflag.JvmHook;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Logs the tests of this JVM and what is charged to them, and skips those that a plan leaves out.
  */
 final class TestWatch implements TestObserver {
-  private static final int MAX_CAUSES = 50;
 
   /**
    * The time from one start or end of a test or a set-up to the next.
@@ -179,10 +177,7 @@ final class TestWatch implements TestObserver {
     if (isWorker) {
       return;
     }
-    List<Throwable> chain =
-        Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).toList();
-    log.add(
-        TestLog.Kind.FAILED, TestPlan.keyOf(name), Remark.reasonOf(chain.get(chain.size() - 1)));
+    log.add(TestLog.Kind.FAILED, TestPlan.keyOf(name), Remark.reasonOf(Throwables.rootOf(thrown)));
   }
 
   @Override

@@ -9,11 +9,10 @@ import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.text.Throwables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,9 +78,7 @@ public record Diagnosis(
   /** Returns the exception that has ended a schedule, if one has, followed by its first causes. */
   static List<Throwable> causesOf(Ending ending) {
     return ending instanceof Ending.Thrown thrown
-        ? Stream.iterate(thrown.error(), Objects::nonNull, Throwable::getCause)
-            .limit(MAX_CAUSES)
-            .toList()
+        ? Throwables.chainOf(thrown.error()).stream().limit(MAX_CAUSES).toList()
         : List.of();
   }
 

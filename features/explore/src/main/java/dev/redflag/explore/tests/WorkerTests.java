@@ -18,6 +18,7 @@ import dev.redflag.explore.worker.WorkerChannel;
 import dev.redflag.launch.TestLauncher;
 import dev.redflag.launch.TestSelection;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.text.Throwables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * its tear-down never. A request for another class starts that class in place of the tear-down.
  */
 public final class WorkerTests extends ControlledTests {
-  private static final int MAX_CAUSES = 50;
 
   private final ControlledJvm jvm;
   private final WorkerChannel channel;
@@ -109,8 +108,7 @@ public final class WorkerTests extends ControlledTests {
   /** A framework wraps the cause, such as a locked file, in exceptions that say little. */
   private static String describe(Throwable failure) {
     List<String> chain =
-        Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-            .limit(MAX_CAUSES)
+        Throwables.chainOf(failure).stream()
             .map(cause -> cause.toString().lines().findFirst().orElse(""))
             .toList();
     return chain.get(0) + (chain.size() == 1 ? "" : ", caused by " + chain.get(chain.size() - 1));

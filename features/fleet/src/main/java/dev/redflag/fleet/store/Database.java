@@ -2,6 +2,7 @@ package dev.redflag.fleet.store;
 
 import dev.redflag.fleet.StoreAddress;
 import dev.redflag.fleet.StoreException;
+import dev.redflag.text.Throwables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -187,10 +188,7 @@ final class Database implements AutoCloseable {
   }
 
   private static StoreException explain(StoreAddress address, Exception failure) {
-    Throwable root = failure;
-    while (root.getCause() != null && !root.getCause().equals(root)) {
-      root = root.getCause();
-    }
+    Throwable root = Throwables.rootOf(failure);
     String message = String.valueOf(root.getMessage());
     if (message.contains("SQLITE_NOTADB") || message.contains("non-empty schema")) {
       return notAStore(address, failure);
