@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -64,23 +64,26 @@ public final class ExplorationLog {
 
   /** Returns true if a program or a test was explored. */
   public boolean hasExplored() {
-    return hasTest(ExploredTest::isExplored);
+    return tests().stream().anyMatch(ExploredTest::isExplored);
   }
 
   /** Returns true if the total time has left out a test. */
   public boolean hasRunOutOfTime() {
-    return hasTest(ExploredTest::isOutOfTime);
+    return tests().stream().anyMatch(ExploredTest::isOutOfTime);
   }
 
-  /** Returns true if a subject has run, but none of its schedules has ended. */
-  public boolean hasOnlyUnfinished() {
-    return hasTest(test -> ExploredTest.NONE_ENDED.equals(test.reason()));
+  /** Returns the reason of a subject that has run without ending a schedule, if there is one. */
+  public Optional<String> whyNoneEnded() {
+    return tests().stream()
+        .map(test -> String.valueOf(test.reason()))
+        .filter(reason -> reason.startsWith(ExploredTest.NONE_ENDED))
+        .findFirst();
   }
 
-  private synchronized boolean hasTest(Predicate<ExploredTest> condition) {
+  private synchronized List<ExploredTest> tests() {
     return Stream.concat(finished.stream(), Stream.ofNullable(current))
         .flatMap(part -> part.tests().stream())
-        .anyMatch(condition);
+        .toList();
   }
 
   /** Marks the races on a field, or those on arrays and JDK objects in a method, as harmful. */

@@ -32,7 +32,10 @@ public record ExploredTest(
   /** The reason for a test that an option or an annotation leaves out. */
   public static final String EXCLUDED = "it is excluded from exploration";
 
-  /** The reason for a subject all of whose schedules were given up. */
+  /**
+   * The reason for a subject all of whose schedules were given up. If the cause is not the search's
+   * time limit, it follows this text.
+   */
   public static final String NONE_ENDED = "no schedule ended within its limits";
 
   /** The start of the reason for a test that only the test JVM can set up. */

@@ -174,6 +174,9 @@ final class Budget {
             stop.reason(),
             outside,
             null);
-    return completed > 0 ? test : test.stoppedBy(Stopped.NOT_EXPLORED, ExploredTest.NONE_ENDED);
+    String cause = stop.reason() == null ? "" : ", because " + stop.reason();
+    return completed > 0
+        ? test
+        : test.stoppedBy(Stopped.NOT_EXPLORED, ExploredTest.NONE_ENDED + cause);
   }
 }

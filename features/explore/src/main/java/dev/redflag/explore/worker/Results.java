@@ -209,6 +209,7 @@ public final class Results {
     if (log().hasExplored() || options().worker()) {
       return;
     }
+    String noneEnded = log().whyNoneEnded().orElse(null);
     if (options().replay() != null) {
       RunNotices.nothingChecked(
           "the schedule in '" + options().replay() + "' could not be replayed.");
@@ -216,9 +217,11 @@ public final class Results {
       RunNotices.nothingChecked(
           "the total time ended before any test was explored. It includes the start of each worker JVM,"
               + " so raise the option total, or run fewer test JVMs at once.");
-    } else if (log().hasOnlyUnfinished()) {
+    } else if (ExploredTest.needsMoreTime(noneEnded)) {
       RunNotices.nothingChecked(
           "no schedule ended in time. Give the search a longer limit with the option for, or give the code less work.");
+    } else if (noneEnded != null) {
+      RunNotices.nothingChecked(noneEnded + ".");
     } else {
       RunNotices.nothingChecked(
           "nothing could be explored. Exploration needs a main class on the class path, or a test"

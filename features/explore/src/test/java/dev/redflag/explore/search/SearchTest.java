@@ -182,6 +182,21 @@ class SearchTest {
   }
 
   @Test
+  void aSubjectOfWhichNoScheduleEndedKeepsACauseThatIsNotTheTimeLimit() {
+    Budget budget = new Budget(limits(99, false, 100), new Novelty(Lessons.NONE), () -> 0);
+    Stop stop = null;
+    while (stop == null) {
+      stop = budget.onAbandoned(outcome(new Ending.Abandoned("calls that did not return")));
+    }
+
+    String reason = budget.entry("Main", stop).reason();
+
+    assertThat(reason).contains(ExploredTest.NONE_ENDED, "calls that did not return");
+    assertThat(ExploredTest.needsMoreTime(reason)).isFalse();
+    assertThat(ExploredTest.needsMoreTime(budget.entry("Main", Stop.TIME).reason())).isTrue();
+  }
+
+  @Test
   void theConsoleSaysWhyASearchStoppedEarlyAndWhereItsThreadsWere() {
     ExploredTest test =
         new ScriptedSubject("i", "i")
