@@ -2428,6 +2428,37 @@ public class Repairs {
     }
   }
 
+  // Fix: (story --in-place) the failure depends on the data race at Repairs$TwoRaces.rename
+  public static class TwoRaces extends InOrder {
+    private String name = "old";
+    private boolean used;
+
+    void use() {
+      used = true;
+    }
+
+    void rename() {
+      use();
+      name = null;
+      name = "new";
+    }
+
+    void check() {
+      use();
+      assertNotNull(name);
+    }
+
+    @Test
+    void before() {
+      both(this::rename, this::check);
+    }
+
+    @Test
+    void after() {
+      both(() -> locked(this::rename), () -> locked(this::check));
+    }
+  }
+
   // Fix: (story --in-place) a thread-safe class would still allow this order
   public static class CheckThroughAView extends InOrder {
     private final List<String> broken = new ArrayList<>();

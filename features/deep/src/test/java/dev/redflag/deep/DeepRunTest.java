@@ -595,6 +595,18 @@ class DeepRunTest {
   }
 
   @Test
+  void aStepWhoseTestsAllFailWhenRepeatedSaysThatTheyMayBeFlaky() throws Exception {
+    passed("A#a", 0, "ENTERED 1", "CONCURRENT 1");
+    outcome = test -> "FAILED\tA#a\t";
+
+    Run run = execute(Map.of(Option.TWINS, "false"));
+
+    assertThat(run.notices())
+        .anySatisfy(
+            notice -> assertThat(notice.text()).contains("none passed again", "may be flaky"));
+  }
+
+  @Test
   void aFlakyTestThatFailsItsOwnRepetitionHasStillBeenExplored() throws Exception {
     passed("A#a", 0, "ENTERED 1", "CONCURRENT 1");
     outcome = test -> "FAILED\tA#a\t";
