@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * scanning rejects the whole file otherwise.
  *
  * <p>A project's race is located at the innermost frame whose source is known. A dependency's race
- * is located where the build declares the dependency, because the code that calls it is correct. If
- * no file is known, the path is derived from the package.
+ * is located where the build declares the dependency, because the code that calls it is correct. An
+ * access in a dependency whose callers were not recorded is located there too. If no file is known,
+ * the path is derived from the package.
  */
 @NullMarked
 final class SarifResult {
@@ -126,13 +127,7 @@ final class SarifResult {
   private JsonObject locationOf(Result.Lane lane) {
     List<String> stack = lane.stack();
     Frame innermost = Frame.of(stack.isEmpty() ? "" : stack.get(0));
-    if (result instanceof Finding finding && finding.isInDependency()) {
-      String jar = finding.context().jar();
-      Repository.Line declared = jar == null ? null : sources.declarationOf(jar);
-      if (declared != null) {
-        return location(lane.name(), innermost, physical(declared.path(), declared.number(), null));
-      }
-    } else {
+    if (!result.isInDependency()) {
       for (String line : stack) {
         Frame frame = Frame.of(line);
         String path = sources.path(frame);
@@ -143,6 +138,11 @@ final class SarifResult {
               physical(path, frame.line(), sources.excerpt(frame, CONTEXT_LINES)));
         }
       }
+    }
+    String jar = result instanceof Finding finding ? finding.context().jar() : null;
+    Repository.Line declared = jar == null ? null : sources.declarationOf(jar);
+    if (declared != null) {
+      return location(lane.name(), innermost, physical(declared.path(), declared.number(), null));
     }
     Frame frame =
         (result.isInDependency() || stack.isEmpty()) ? innermost : Frame.of(lane.location());

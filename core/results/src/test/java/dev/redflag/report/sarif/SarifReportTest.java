@@ -156,6 +156,25 @@ class SarifReportTest {
   }
 
   @Test
+  void anAccessInALibraryWithoutItsCallersIsLocatedInTheBuildFile() throws IOException {
+    Files.writeString(folder.resolve("pom.xml"), "<project>\n<artifactId>lib</artifactId>\n");
+    Finding finding =
+        finding("f", List.of("org.lib.Cache.put(Cache.java:7)"))
+            .withContext(
+                new FindingContext(
+                    FindingContext.Origin.PROJECT, "lib-1.0.jar", null, List.of(), null, null));
+    Run samples = Samples.run();
+    Run run = new Run(samples.tool(), List.of(finding), samples.coverage());
+
+    String text = text(run, SourceRoots.of(List.of(folder)));
+
+    assertValid(text);
+    assertThat(text)
+        .contains("\"uri\": \"pom.xml\"", "org.lib.Cache.put(Cache.java:7)")
+        .doesNotContain("org/lib/Cache.java");
+  }
+
+  @Test
   void staysWithinWhatCodeScanningTakes() throws IOException {
     List<Finding> many = new ArrayList<>();
     List<String> deep = Collections.nCopies(300, "a.B.c(B.java:3)");
