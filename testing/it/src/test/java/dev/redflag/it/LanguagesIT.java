@@ -184,6 +184,7 @@ class LanguagesIT {
     Outcome compiled =
         ForkedJvm.of(Jdk.running())
             .option("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+            .option("-Dgroovy.target.bytecode=17")
             .within(Duration.ofMinutes(3))
             .classPath(
                 language.libraries().resolve("*"),
