@@ -44,7 +44,7 @@
 
     <module>features/predict-runtime</module>
     <module>features/predict</module>
-    <module>features/launch</module>
+    <module>features/repeat</module>
     <module>features/explore-runtime</module>
     <module>features/explore</module>
     <module>features/twins</module>

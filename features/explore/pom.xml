@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-launch</artifactId>
+      <artifactId>redflag-repeat</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

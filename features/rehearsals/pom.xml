@@ -16,6 +16,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.redflag</groupId>
+      <artifactId>redflag-repeat</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.redflag</groupId>
       <artifactId>redflag-twins</artifactId>
       <version>${project.version}</version>
     </dependency>

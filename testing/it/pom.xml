@@ -99,10 +99,6 @@
         <configuration>
           <groups>${slow.only}</groups>
           <excludedGroups>${slow.excluded}</excludedGroups>
-          <environmentVariables>
-            <!-- Otherwise RocksDB starts a process, and the guard leaves out a test of Kafka Streams. -->
-            <ROCKSDB_MUSL_LIBC>false</ROCKSDB_MUSL_LIBC>
-          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>

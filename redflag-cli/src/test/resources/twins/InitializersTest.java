@@ -16,8 +16,8 @@ public class InitializersTest {
 
   @Test
   void asks() {
-    requests.ask(BOTH::arriveAndAwaitAdvance);
-    assertEquals(2, INSTANCES.get());
+    requests.ask(Twin.meeting(BOTH));
+    assertEquals(Twin.isCurrent() ? 2 : 1, INSTANCES.get());
   }
 
   public static class OfJunit4 {

@@ -157,24 +157,28 @@ class MemoryTest {
   @Test
   void runsOutOfMemory() {
     new Shop.Basket().add();
-    throw new OutOfMemoryError();
+    if (Twin.isCurrent()) {
+      throw new OutOfMemoryError();
+    }
   }
 }
 
 class ThrowingTest {
   @Test
   void first() {
-    assertEquals("twin 2", Thread.currentThread().getName());
+    assertEquals("twin 2", Twin.nameOr("twin 2"));
   }
 
   @Test
   void second() {
-    assertEquals("twin 1", Thread.currentThread().getName());
+    assertEquals("twin 1", Twin.nameOr("twin 1"));
   }
 
   @AfterAll
   static void counts() {
-    fail("twice as many");
+    if (Twin.hasRun) {
+      fail("twice as many");
+    }
   }
 }
 
@@ -249,7 +253,7 @@ class MarkedTest {
   @Test
   @Twins
   void asserts() {
-    assertEquals("twin 1", Thread.currentThread().getName());
+    assertEquals("twin 1", Twin.nameOr("twin 1"));
   }
 
   @Test

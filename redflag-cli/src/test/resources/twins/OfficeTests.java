@@ -31,7 +31,7 @@ class PurposesTest {
 
   @Test
   void removedBeforeTheEnd() {
-    accounts.visit(BOTH::arriveAndAwaitAdvance);
+    accounts.visit(Twin.meeting(BOTH));
   }
 
   @Test

@@ -31,7 +31,7 @@ public class TestNgTest {
 
   @Test
   public void testThrows() {
-    assertEquals("twin 1", Thread.currentThread().getName());
+    assertEquals("twin 1", Twin.nameOr("twin 1"));
   }
 
   @Test(expectedExceptions = IllegalStateException.class)

@@ -1,7 +1,8 @@
 package java.redflag;
 
+import dev.redflag.runtime.hook.EffectListener;
 import dev.redflag.runtime.hook.HaltListener;
-import dev.redflag.runtime.hook.OutputListener;
+import dev.redflag.runtime.hook.StatementListener;
 import dev.redflag.runtime.hook.SwitchListener;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.Hidden;
@@ -22,7 +23,9 @@ public final class JvmHook {
 
   private static volatile @Nullable HaltListener beforeHalt;
 
-  private static volatile @Nullable OutputListener output;
+  private static volatile @Nullable EffectListener effects;
+
+  private static volatile @Nullable StatementListener statements;
 
   /** Set before any class with {@link #onEntry} is loaded. */
   private static byte[] entered = {};
@@ -40,9 +43,12 @@ public final class JvmHook {
 
   private JvmHook() {}
 
-  /** Sets the listener for addresses, processes, files and statements. */
-  public static void watchOutput(OutputListener listener) {
-    output = listener;
+  public static void watchEffects(EffectListener listener) {
+    effects = listener;
+  }
+
+  public static void watchStatements(StatementListener listener) {
+    statements = listener;
   }
 
   /** Sets the listener for switches of threads, and the array in which methods are marked. */
@@ -51,29 +57,20 @@ public final class JvmHook {
     switches = listener;
   }
 
-  /** Called before a connection, a write to a socket, or the start or the end of a process. */
+  /** Called before a method reaches a network address, a process, a file or native code. */
   @Hidden
-  public static void onOutput(String protocol, @Nullable Object target, int port) throws Exception {
-    OutputListener listener = output;
-    if (listener != null && target != null && !Threads.current().inRuntime) {
-      listener.onOutput(protocol, target, port);
-    }
-  }
-
-  /** Called before a file is opened, moved or deleted. */
-  @Hidden
-  public static void onFile(String method, @Nullable Object file, @Nullable Object detail)
+  public static void onEffect(@Nullable Object[] call, String event, String method)
       throws Exception {
-    OutputListener listener = output;
-    if (listener != null && file != null && !Threads.current().inRuntime) {
-      listener.onFile(method, file, detail);
+    EffectListener listener = effects;
+    if (listener != null && !Threads.current().inRuntime) {
+      listener.onEffect(call, event, method);
     }
   }
 
   /** Called before an SQL statement is prepared or executed. */
   @Hidden
   public static void onStatement(@Nullable String sql) {
-    OutputListener listener = output;
+    StatementListener listener = statements;
     if (listener != null && sql != null && !Threads.current().inRuntime) {
       listener.onStatement(sql);
     }

@@ -48,6 +48,7 @@ public final class Agent implements BiConsumer<@Nullable String, Instrumentation
       if (tool != null && !options.reporting().checkBuildTool()) {
         BuildToolMark.leave(options.launch(), tool); // Notifies the launcher.
       } else {
+        options.requireRepetitionForSteps();
         ModuleAccess.open(instrumentation);
         CarrierPins.install(instrumentation);
         refuseTrainingRun();

@@ -145,7 +145,7 @@ class LayersTest {
               "dev.redflag.explore..",
               "dev.redflag.predict..",
               "dev.redflag.production..",
-              "dev.redflag.launch..",
+              "dev.redflag.repeat..",
               "dev.redflag.record..",
               "dev.redflag.rows..",
               "dev.redflag.twins..")

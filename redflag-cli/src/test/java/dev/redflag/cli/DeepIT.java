@@ -49,7 +49,10 @@ class DeepIT {
   @BeforeAll
   static void compile() throws IOException {
     // A printed command keeps the name of a script, but not the text of one.
-    Path script = Files.writeString(target.resolve("with-address"), "#!/bin/sh\n" + WITH_ADDRESS);
+    Path script =
+        Files.writeString(
+            target.resolve("with-address"),
+            "#!/bin/sh\nexport REDFLAG_ALLOWED_PATHS=calls.txt\n" + WITH_ADDRESS);
     assertThat(script.toFile().setExecutable(true)).isTrue();
     compile("Shop.java", "classes");
     compile("ShopTests.java", "test-classes");

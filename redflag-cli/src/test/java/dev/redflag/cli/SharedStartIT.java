@@ -27,7 +27,7 @@ class SharedStartIT {
 
   /** Runs the tests, and then logs a start of half an hour, so that the test need not wait. */
   private static final String WITH_SLOW_START =
-      "\"$@\" && sed -i -E '/^PASSED.*#starts/ s/[0-9]+$/1800000/' redflag-deep-*/deep-*.txt";
+      "REDFLAG_ALLOWED_PATHS=calls.txt \"$@\" && sed -i -E '/^PASSED.*#starts/ s/[0-9]+$/1800000/' redflag-deep-*/deep-*.txt";
 
   @TempDir Path directory;
 

@@ -133,6 +133,11 @@ class GuardIT {
   }
 
   private static String sql(SmallProject project, String statement) throws IOException {
+    return sql(project, "data/dev", statement);
+  }
+
+  private static String sql(SmallProject project, String database, String statement)
+      throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return Execution.of(
             project.sample.directory(),
@@ -143,7 +148,7 @@ class GuardIT {
                 H2.toString(),
                 "org.h2.tools.Shell",
                 "-url",
-                "jdbc:h2:./data/dev",
+                "jdbc:h2:./" + database,
                 "-user",
                 "",
                 "-password",
@@ -198,17 +203,19 @@ class GuardIT {
         .contains("2 tests use localhost:");
     run(project, plain, "check", "baseline", "explore=true", "for=1s").passed();
 
-    // These run no test in the ordinary way.
-    Map<String, Integer> before = effectsOn(project);
     Files.deleteIfExists(project.sample.file("redflag-baseline.txt"));
-    assertThat(project.run("check", "twins=true").failed())
-        .contains("com.acme.Tickets.last", "never ran 7 tests in full");
-    assertThat(project.run("check", "explore=true", "inPlace=true", "for=1s").passed())
-        .contains("never ran 7 tests in full");
+    assertThat(run(project, plain, "check", "twins=true").failed())
+        .contains("com.acme.Tickets.last");
+    assertThat(run(project, plain, "check", "explore=true", "inPlace=true", "for=1s").passed())
+        .contains("explored 1 of 8 tests");
+
+    // A printed command runs only its own tests, each of them once in full.
+    Map<String, Integer> expected = effectsOn(project);
+    List.of("deleted", "requests").forEach(kind -> expected.merge(kind, 1, Integer::sum));
     String repeat = SmallProject.repeatsIn(deep).get(0);
     assertThat(project.paste(repeat.replace("/stays", "/deletes:/calls:/stays")).failed())
-        .contains("Redflag stopped a test's attempt to reach");
-    assertThat(effectsOn(project)).isEqualTo(before);
+        .contains("com.acme.Tickets.last", "Not repeated: ShopTest#deletes");
+    assertThat(effectsOn(project)).isEqualTo(expected);
   }
 
   /** Runs a build, and asserts that it has exactly the effects of a plain one. */
@@ -232,7 +239,7 @@ class GuardIT {
         .contains(
             "2 tests use localhost:"
                 + port
-                + ", which ran before the build. If its contents may change, add -");
+                + ", which runs in another process. If its contents may change, add -");
 
     // The ordinary run creates each mail, so only a repetition learns of their directory.
     Stream<String> consent =
@@ -272,7 +279,7 @@ class GuardIT {
   }
 
   @Test
-  void aStepAloneMayCreateADatabaseAndInitializeAClass() throws IOException {
+  void aStepAloneMayUseTheDatabaseAndTheDirectoryThatItsOrdinaryRunCreates() throws IOException {
     for (String step : List.of("rows=true", "twins=true")) {
       SmallProject project = new SmallProject(tool, JUPITER);
       project.main(
@@ -280,7 +287,7 @@ class GuardIT {
         import java.sql.*;
         public class Uploads {
           static {
-            try { Files.createDirectory(Path.of("uploads")); new ProcessBuilder("sh", "-c", "echo ran >> hooks.log").start().waitFor(); }
+            try { Files.createDirectories(Path.of("uploads")); new ProcessBuilder("sh", "-c", "echo ran >> hooks.log").start().waitFor(); }
             catch (Exception e) { throw new IllegalStateException(e); }
           }
           static final String URL = "jdbc:h2:./fresh/db;DB_CLOSE_DELAY=-1;INIT=create table if not exists seen as select 0 n";
@@ -294,13 +301,13 @@ class GuardIT {
       project.test(
           "class UploadsTest { @Test void counts() throws Exception { Uploads.count(); } }");
 
-      assertThat(project.run("check", step).passed()).doesNotContain("allowedPaths", "never ran");
-      assertThat(project.sample.read("hooks.log").lines()).hasSize(1);
+      assertThat(project.run("check", step).passed()).doesNotContain("Not repeated");
+      assertThat(sql(project, "fresh/db", "select n from seen").lines()).element(1).isEqualTo("1");
     }
   }
 
   @Test
-  void aRehearsalThatMeetsAClassInitializerFailsNoTest() throws IOException {
+  void theEffectOfAClassInitializerHappensOnceAndFailsNoTest() throws IOException {
     SmallProject project = new SmallProject(tool, JUPITER);
     createOrders(project);
     project.database("create table account (paid int); insert into account values (0)");
@@ -326,10 +333,8 @@ class GuardIT {
       }
       """);
 
-    assertThat(project.run("check", "rows=true").passed())
-        .contains(
-            "never ran 1 test in full", "refused an effect of a class initializer", "dev.mv.db");
-    assertThat(project.sample.read("ledger.csv")).isEmpty();
+    assertThat(project.run("check", "rows=true").passed()).contains("ledger.csv", "dev.mv.db");
+    assertThat(project.sample.read("ledger.csv")).isEqualTo("pay\n");
     assertThat(countOrders(project)).isEqualTo(4);
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -53,10 +52,13 @@ final class SmallProject {
     sample.replace("pom.xml", "5.14.4", artifact[2]);
     sample.replace("build.gradle", Framework.JUPITER.artifact, framework.artifact);
     sample.replace("build.gradle", Framework.JUPITER.gradle, framework.gradle);
-    // The guard lets every repetition write to a temporary file.
-    Path calls = Files.createTempFile("redflag-calls", ".log");
-    calls.toFile().deleteOnExit();
-    Files.createSymbolicLink(sample.file("calls.log"), calls);
+    // Every repetition may add to this log, unless a test names other paths.
+    sample.write("calls.log", "");
+    sample.replace(
+        "../parent/pom.xml",
+        "<properties>",
+        "<properties><redflag.allowedPaths>calls.log</redflag.allowedPaths>");
+    configure("", "redflag { allowedPaths = ['calls.log'] }");
     main("public class Tickets { static int last; public static int next() { return ++last; } }");
     main("public class Sums { public static int twice(int n) { return n + n; } }");
     test(
@@ -107,14 +109,14 @@ final class SmallProject {
     sample.write("build.gradle", sample.read("build.gradle") + '\n' + ofGradle);
   }
 
-  /** Adds libraries, each as {@code group:artifact:version}. */
+  /** Adds libraries, each as {@code group:artifact:version}, perhaps with a classifier. */
   void depend(String... artifacts) throws IOException {
     for (String artifact : artifacts) {
       sample.replace(
           "pom.xml",
           "</dependencies>",
-          "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency></dependencies>"
-              .formatted((Object[]) artifact.split(":", -1)));
+          "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version><classifier>%s</classifier></dependency></dependencies>"
+              .formatted((Object[]) (artifact + ':').split(":", -1)));
       configure("", "dependencies { implementation '" + artifact + "' }");
     }
   }
@@ -155,11 +157,21 @@ final class SmallProject {
    * stand for the tool's own.
    */
   Execution run(String... words) throws IOException {
+    return Execution.of(sample.directory(), environment(), command(words));
+  }
+
+  Map<String, String> environment() {
+    return isMaven() ? Maven.ENVIRONMENT : GradlePluginIT.ENVIRONMENT;
+  }
+
+  List<String> command(String... words) {
     String[] own = Stream.of(words).map(this::spelling).toArray(String[]::new);
-    return isMaven()
-        ? Maven.run(sample, own)
-        : Execution.of(
-            sample.directory(), GradlePluginIT.ENVIRONMENT, GradlePluginIT.commandOf(tool, own));
+    return isMaven() ? Maven.command(own) : GradlePluginIT.commandOf(tool, own);
+  }
+
+  /** Returns the name of the build's directory. */
+  String output() {
+    return isMaven() ? "target" : "build";
   }
 
   private String spelling(String word) {

@@ -2,8 +2,8 @@ package dev.redflag.gradle;
 
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ClassArchiveFlags;
-import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
+import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.TestRun;
 import java.io.File;
@@ -93,7 +93,7 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
         all.add(new BuildLayout.Output(directory.toPath(), null, true));
       }
     }
-    return new BuildLayout(all, null, running.get().build());
+    return new BuildLayout(all, null);
   }
 
   @InputFiles
@@ -147,10 +147,7 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
     }
   }
 
-  /**
-   * The last action of the test task. It judges a command that repeats an entry, or repeats the
-   * tests for a baseline or a deep search.
-   */
+  /** The last action of the test task. It repeats the tests, and fails as they would have. */
   static final class Repeat implements Action<Task> {
     private final AgentArguments arguments;
 
@@ -162,29 +159,20 @@ final class AgentArguments implements CommandLineArgumentProvider, Named {
     public void execute(Task task) {
       ProjectSettings chosen = arguments.settings.get();
       TestRun run = new TestRun(arguments.results.get().getAsFile().toPath());
-      try {
-        if (!chosen.skip() && chosen.deep()) {
-          arguments.running.get().onEnd(task.getPath(), run);
-        } else if (!chosen.skip() && chosen.options().repeatsEntry()) {
-          BuildResult.of(List.of(run), chosen.options()).check(true, false);
-        }
-      } catch (BuildException e) {
-        throw ProjectSettings.failure(e);
-      }
-      if (chosen.skip() || !chosen.writingBaseline()) {
+      if (chosen.skip()) {
         return;
       }
-      BaselineRuns.Tests again =
-          number -> {
-            try {
-              ((Test) task).executeTests();
-              return true;
-            } catch (org.gradle.api.tasks.VerificationException e) {
-              return false;
-            }
-          };
       try {
-        BaselineRuns.repeat(run, chosen.options(), again, task.getLogger()::lifecycle);
+        arguments.running.get().onEnd(task.getPath(), run);
+        BuildOptions options = chosen.options();
+        if (options.repeatsEntry()) {
+          BuildResult.of(List.of(run), options).check(true, false);
+        } else if (options.failsTestsForSteps() && !((Test) task).getIgnoreFailures()) {
+          BuildResult result = BuildResult.of(List.of(run), options);
+          if (result.hasBug()) {
+            result.check(true, true);
+          }
+        }
       } catch (BuildException e) {
         throw ProjectSettings.failure(e);
       }

@@ -90,15 +90,6 @@ final class CheckedProjects {
                   spec.getParameters().getTestFilters().set(invocation.testFilters());
                   spec.getParameters().getMayPublish().set(invocation.mayPublish());
                   spec.getParameters().getTestTasks().set(testTasks);
-                  spec.getParameters()
-                      .getShared()
-                      .set(owner.getLayout().getBuildDirectory().dir("tmp/redflag"));
-                  spec.getParameters()
-                      .getName()
-                      .set(
-                          owner.getProjectDir()
-                              + " "
-                              + owner.getGradle().getStartParameter().getTaskNames());
                 });
     writeReport.configure(
         task -> {
@@ -265,6 +256,7 @@ final class CheckedProjects {
           if (writingBaseline) {
             task.doNotTrackState("Each run can add races to the baseline");
           }
+          testTasks.put(test.getPath(), isDeep && hasServers(test));
           if (isDeep) {
             prepareForDeep(test);
           }
@@ -285,14 +277,7 @@ final class CheckedProjects {
         writeReport.get().getUnchecked().add(project.getName());
       }
     }
-    if (members.stream()
-        .map(member -> member.settings().get())
-        .anyMatch(each -> !each.skip() && each.options().repeatsTests())) {
-      for (Task task : graph.getAllTasks()) {
-        task.usesService(running);
-        task.onlyIf(new RunningBuild.ListPorts(running));
-      }
-    }
+
     sources.add(owner.getProjectDir());
     members.forEach(member -> member.verdict().get().getAllResults().set(all));
     feed(baseline.get(), members.get(0), all);
@@ -306,10 +291,11 @@ final class CheckedProjects {
     if (new Invocation(owner.getGradle()).isOnlyForRedflag()) {
       test.setIgnoreFailures(true); // The answer names the tests that have failed.
     }
-    boolean hasServers =
-        test.getFinalizedBy().getDependencies(test).stream()
-            .anyMatch(next -> !(next instanceof ResultsTask) && !(next instanceof Reporting));
-    testTasks.put(test.getPath(), hasServers);
+  }
+
+  private static boolean hasServers(Test test) {
+    return test.getFinalizedBy().getDependencies(test).stream()
+        .anyMatch(next -> !(next instanceof ResultsTask) && !(next instanceof Reporting));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.redflag.gradle;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.DeepBuild;
+import dev.redflag.build.TestRun;
 import dev.redflag.report.session.PrintedRaces;
 import java.io.File;
 import java.nio.file.Path;
@@ -45,7 +46,13 @@ public abstract class ReportTask extends ResultsTask {
   abstract Property<RunningBuild> getRunning();
 
   @Override
-  void run(BuildResult found, ProjectSettings settings) throws BuildException {
+  void run(BuildResult earlier, ProjectSettings settings) throws BuildException {
+    // A task whose tests have failed has skipped its last action.
+    List<TestRun> failed = getRunning().get().steps.waiting();
+    for (TestRun run : failed) {
+      getRunning().get().steps.repeat(run, 0);
+    }
+    BuildResult found = failed.isEmpty() ? earlier : resultOf(getResults().get());
     getRunning().get().endInterimReports();
     List<String> unchecked = new ArrayList<>(getUnchecked().get());
     getScheduled().get().entrySet().stream()

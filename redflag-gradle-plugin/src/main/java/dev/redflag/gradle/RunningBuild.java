@@ -1,46 +1,35 @@
 package dev.redflag.gradle;
 
-import dev.redflag.agent.guard.BuildRecord;
-import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.BuildScan;
 import dev.redflag.build.DeepBuild;
+import dev.redflag.build.StepsOfBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import dev.redflag.text.ShellWords;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.gradle.api.Task;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.logging.Logging;
 import org.gradle.api.provider.ListProperty;
 import org.gradle.api.provider.MapProperty;
 import org.gradle.api.provider.Property;
-import org.gradle.api.provider.Provider;
 import org.gradle.api.services.BuildService;
 import org.gradle.api.services.BuildServiceParameters;
-import org.gradle.api.specs.Spec;
 import org.jspecify.annotations.Nullable;
 
-/** What the test tasks of one build share while they run: the total time, and an interim report. */
+/**
+ * What the test tasks of one build share while they run: their repetitions, and an interim report.
+ */
 public abstract class RunningBuild implements BuildService<RunningBuild.Parameters>, AutoCloseable {
   /** The values that are known when the task graph is ready. */
   public interface Parameters extends BuildServiceParameters {
     /** Returns the directory of the report. */
     DirectoryProperty getReport();
-
-    /** Returns a directory for the files that the test JVMs share. */
-    DirectoryProperty getShared();
-
-    /** Returns a name that successive builds of the same tests have in common. */
-    Property<String> getName();
 
     /** Returns the build's command without its tasks. */
     ListProperty<String> getCommand();
@@ -58,6 +47,8 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
   @SuppressWarnings("this-escape") // The callback runs only after a test task has started.
   private final InterimReports interim = new InterimReports(this::writeInterim);
 
+  final StepsOfBuild steps =
+      new StepsOfBuild(line -> Logging.getLogger(RunningBuild.class).lifecycle("{}", line));
   private final List<TestRun> runs = new ArrayList<>();
   private @Nullable ProjectSettings settings;
 
@@ -69,50 +60,20 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
 
   private volatile boolean hasEnded;
 
-  /** The ports that were open before the first task, if the build repeats tests. */
-  private @Nullable OpenPorts before;
-
   /** Creates the service. */
   public RunningBuild() {}
 
-  BuildLayout.Build build() {
-    return new BuildLayout.Build(
-        getParameters().getShared().get().getAsFile().toPath(), getParameters().getName().get());
-  }
-
-  /** Lists the open ports before any task can start a server. It lets every task run. */
-  static final class ListPorts implements Spec<Task> {
-    private final Provider<RunningBuild> running;
-
-    ListPorts(Provider<RunningBuild> running) {
-      this.running = running;
-    }
-
-    @Override
-    public boolean isSatisfiedBy(Task task) {
-      running.get().listPorts();
-      return true;
-    }
-  }
-
-  private synchronized void listPorts() {
-    before = before == null ? OpenPorts.now() : before;
-  }
-
   /** Reports that a test task starts. The first one removes what an earlier build has left. */
-  void onStart(String task, TestRun run, ProjectSettings ofTask)
-      throws BuildException, IOException {
+  void onStart(String task, TestRun run, ProjectSettings ofTask) throws BuildException {
     synchronized (this) {
       if (settings == null) {
         settings = ofTask;
-        Files.deleteIfExists(build().ledger());
-        if (before != null) {
-          BuildRecord.start(Files.createDirectories(build().directory()), before);
-        }
+
         BuildResult.deleteReport(report());
       }
       runs.add(run);
     }
+    steps.add(run, ofTask.options());
     if (ofTask.deep()) {
       deepSearch(ofTask)
           .add(
@@ -127,14 +88,18 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
     interim.watch(run.directory());
   }
 
-  /** Reports that the ordinary run of a deep search has ended in a test task. */
+  /** Reports that the ordinary run of a test task has ended. */
   void onEnd(String task, TestRun run) throws BuildException {
     Map<String, Boolean> tasks = getParameters().getTestTasks().get();
     int later;
     synchronized (this) {
       later = Math.max(0, tasks.size() - runs.size());
     }
-    Objects.requireNonNull(deep).onEnd(run.directory(), tasks.getOrDefault(task, false), later);
+    steps.repeat(run, later);
+    DeepBuild search = deep;
+    if (search != null) {
+      search.onEnd(run.directory(), tasks.getOrDefault(task, false), later);
+    }
   }
 
   boolean mayPublish() {
@@ -187,6 +152,7 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
   @Override
   public void close() {
     boolean wasCancelled = !hasEnded;
+    steps.close();
     endInterimReports();
     DeepBuild search = deep;
     if (search != null) {

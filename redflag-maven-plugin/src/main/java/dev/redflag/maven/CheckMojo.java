@@ -20,6 +20,7 @@ public final class CheckMojo extends RedflagMojo {
   @Override
   void run(Reactor reactor, BuildOptions checked) throws BuildException {
     reactor.reportWith(checked);
+    reactor.repeatOtherTests(project);
     DeepBuild deep = reactor.deep();
     if (deep != null && deep.run().isComplete()) {
       deep.check(reactor.result(checked), !reactor.writesBaseline()); // Tests may have run since.

@@ -23,6 +23,11 @@ record Goals(List<String> words) {
     return words.stream().anyMatch(word -> word.matches(WITH_TESTS));
   }
 
+  /** Returns true if the build reaches the phase verify. */
+  boolean verify() {
+    return words.stream().anyMatch(word -> word.matches("verify|install|deploy"));
+  }
+
   boolean runTestsBeforeDeep() {
     return beforeDeep().runTests();
   }

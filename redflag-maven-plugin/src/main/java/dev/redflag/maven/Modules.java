@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
@@ -68,12 +67,7 @@ final class Modules {
                     || helpers.contains(artifact.getArtifactId())));
       }
     }
-    Path shared = Reactor.sharedRun(session).directory();
-    Properties given = session.getUserProperties();
-    List<String> modules = session.getProjects().stream().map(MavenProject::getArtifactId).toList();
-    String name =
-        top.getBasedir() + " " + modules + given.getProperty("test") + given.getProperty("it.test");
-    return new BuildLayout(outputs, shared, new BuildLayout.Build(shared, name));
+    return new BuildLayout(outputs, Reactor.sharedRun(session).directory());
   }
 
   /** Returns the modules that only tests use. A module without main code tests what it uses. */

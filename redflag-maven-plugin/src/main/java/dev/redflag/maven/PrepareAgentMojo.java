@@ -42,6 +42,9 @@ public final class PrepareAgentMojo extends RedflagMojo {
     project.getProperties().setProperty("redflag.argLine", flag);
     DeepBuild deep = reactor.deep();
     boolean isFirst = reactor.preparedRuns().tryStart(other);
+    if (isFirst) {
+      reactor.steps().add(other, checked);
+    }
     if (deep != null && isFirst) {
       deep.add(new MavenSuite(session, project, Runner.SUREFIRE, other.directory()));
     }

@@ -4,6 +4,7 @@ import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.DeepBuild;
+import dev.redflag.build.StepsOfBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.PrintedRaces;
@@ -31,6 +32,7 @@ final class Reactor {
   private final Log log;
   private final InterimReports interim = new InterimReports(this::writeInterim);
   private final PreparedRuns preparedRuns = new PreparedRuns();
+  private final StepsOfBuild steps;
   private final TestExecutions executions;
   private final ScannedModules scanned;
 
@@ -47,7 +49,8 @@ final class Reactor {
     this.session = session;
     this.log = log;
     this.scanned = new ScannedModules(session, log);
-    this.executions = new TestExecutions(log, interim, preparedRuns);
+    this.steps = new StepsOfBuild(log::info);
+    this.executions = new TestExecutions(log, interim, preparedRuns, steps);
   }
 
   /** Returns the state of a build, and starts to listen to the build on the first call. */
@@ -57,7 +60,7 @@ final class Reactor {
     }
     Reactor reactor = new Reactor(session, log);
     session.getRepositorySession().getData().set(Reactor.class, reactor);
-    BuildEvents.listen(session, reactor.executions, reactor::finish);
+    BuildEvents.listen(session, reactor.executions, reactor::onEnd);
     return reactor;
   }
 
@@ -71,6 +74,15 @@ final class Reactor {
 
   TestExecutions executions() {
     return executions;
+  }
+
+  StepsOfBuild steps() {
+    return steps;
+  }
+
+  /** Repeats the tests that other plugins than Surefire and Failsafe have run in a module. */
+  void repeatOtherTests(MavenProject module) throws BuildException {
+    steps.repeat(runOf(module, "other"), 0);
   }
 
   /** Returns true if the command line asks for the goal {@code baseline}. */
@@ -255,6 +267,17 @@ final class Reactor {
     } catch (BuildException e) {
       log.debug("Redflag cannot write an interim report: " + e.getMessage());
     }
+  }
+
+  private void onEnd() {
+    try (steps) {
+      for (TestRun run : steps.waiting()) {
+        steps.repeat(run, 0);
+      }
+    } catch (BuildException e) {
+      log.error(String.valueOf(e.getMessage()));
+    }
+    finish();
   }
 
   private void finish() {

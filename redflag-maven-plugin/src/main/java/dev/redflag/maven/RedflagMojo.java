@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
-import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Component;
@@ -28,10 +27,6 @@ public abstract class RedflagMojo extends AbstractMojo {
 
   @Parameter(defaultValue = "${mojoExecution}", readonly = true, required = true)
   MojoExecution execution;
-
-  @SuppressWarnings("deprecation") // the replacement needs an index of Sisu components
-  @Component
-  BuildPluginManager plugins;
 
   @SuppressWarnings("deprecation") // the replacement needs an index of Sisu components
   @Component
@@ -167,7 +162,7 @@ public abstract class RedflagMojo extends AbstractMojo {
         return;
       }
       Reactor reactor = Reactor.of(session, getLog());
-      reactor.executions().repeatWith(plugins);
+
       reactor.scanned().resolveWith(resolver);
       Map<String, String> given = Settings.merge(configured(), session, project, execution);
       run(

@@ -1,10 +1,11 @@
 package dev.redflag.maven;
 
 import dev.redflag.agent.options.ClassArchiveFlags;
-import dev.redflag.build.BaselineRuns;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
+import dev.redflag.build.BuildResult;
 import dev.redflag.build.DeepBuild;
+import dev.redflag.build.StepsOfBuild;
 import dev.redflag.build.TestRun;
 import dev.redflag.report.session.InterimReports;
 import java.io.File;
@@ -20,12 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.maven.execution.ExecutionEvent;
 import org.apache.maven.model.Plugin;
-import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecution;
-import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
-import org.apache.maven.plugin.PluginConfigurationException;
-import org.apache.maven.plugin.PluginManagerException;
 import org.apache.maven.plugin.PluginParameterExpressionEvaluator;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
@@ -62,17 +58,17 @@ final class TestExecutions {
   private final Log log;
   private final InterimReports interim;
   private final PreparedRuns runs;
-  private volatile @Nullable BuildPluginManager plugins;
+  private final StepsOfBuild steps;
   private volatile @Nullable DeepBuild deep;
   private final Map<Key, BuildOptions> watched = new ConcurrentHashMap<>();
   private final Map<Key, Started> running = new ConcurrentHashMap<>();
   private final Set<Key> reached = ConcurrentHashMap.newKeySet();
-  private final Set<TestRun> succeeded = ConcurrentHashMap.newKeySet();
 
   /** The build directories of the modules in which a runner was not skipped. */
   private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
-  TestExecutions(Log log, InterimReports interim, PreparedRuns runs) {
+  TestExecutions(Log log, InterimReports interim, PreparedRuns runs, StepsOfBuild steps) {
+    this.steps = steps;
     this.interim = interim;
     this.runs = runs;
     this.log = log;
@@ -111,6 +107,9 @@ final class TestExecutions {
                     event.getProject(),
                     key.runner(),
                     started.run().directory()));
+          }
+          if (!isRepeated && !isSkipped(event)) {
+            steps.add(run, options);
           }
           running.put(key, started);
           interim.watch(started.run().directory());
@@ -205,12 +204,7 @@ final class TestExecutions {
     for (Key key : keysOf(event)) {
       Started started = running.remove(key);
       if (started != null) {
-        if (event.getType() == ExecutionEvent.Type.MojoSucceeded) {
-          if (succeeded.add(started.run())) {
-            repeatForBaseline(event, started.run(), Objects.requireNonNull(watched.get(key)));
-          }
-          passToDeep(event, key, started.run());
-        }
+        repeat(event, key, started.run());
         event.getMojoExecution().setConfiguration(started.configuration());
         try {
           List<Path> written = started.reports().writtenSince();
@@ -222,24 +216,68 @@ final class TestExecutions {
         }
       }
     }
+    failForSteps(event);
   }
 
-  /** Failsafe's tests are repeated at once, while the servers of their phase still run. */
-  private void passToDeep(ExecutionEvent event, Key key, TestRun run) {
+  /**
+   * Steps alone, and those of Failsafe's tests, run at once, while the servers of the phase run.
+   */
+  private void repeat(ExecutionEvent event, Key key, TestRun run) {
     DeepBuild search = deep;
-    List<MavenProject> modules = event.getSession().getProjects();
-    long later =
-        modules.stream()
-            .filter(
-                module ->
-                    Modules.hasTests(module) && !tested.contains(module.getBuild().getDirectory()))
-            .count();
+    int later =
+        (int)
+            event.getSession().getProjects().stream()
+                .filter(
+                    module ->
+                        Modules.hasTests(module)
+                            && !tested.contains(module.getBuild().getDirectory()))
+                .count();
     try {
-      if (search != null) {
-        search.onEnd(run.directory(), key.runner() == Runner.FAILSAFE, (int) later);
+      steps.repeat(
+          run,
+          later
+              + ((key.runner() == Runner.SUREFIRE
+                      && missesIntegrationTests(event.getProject())
+                      && new Goals(event.getSession().getGoals()).runIntegrationTestsBeforeDeep())
+                  ? 1
+                  : 0));
+      if (search != null && event.getType() == ExecutionEvent.Type.MojoSucceeded) {
+        search.onEnd(run.directory(), key.runner() == Runner.FAILSAFE, later);
       }
     } catch (BuildException e) {
       throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Fails the build where a failed test would have, if a step has found a bug and the goal check
+   * will not say so. Failsafe fails only after its servers have stopped.
+   */
+  private void failForSteps(ExecutionEvent event) {
+    MojoExecution execution = event.getMojoExecution();
+    MavenProject module = event.getProject();
+    boolean isFailsafe =
+        execution.getGoal().equals("verify")
+            && FAILSAFE_PLUGIN.endsWith(':' + execution.getArtifactId());
+    Key key =
+        new Key(module.getBuild().getDirectory(), isFailsafe ? Runner.FAILSAFE : Runner.SUREFIRE);
+    BuildOptions options = watched.get(key);
+    Goals goals = new Goals(event.getSession().getGoals());
+    try {
+      if (options != null
+          && options.failsTestsForSteps()
+          && (isFailsafe || keysOf(event).contains(key))
+          && event.getType() == ExecutionEvent.Type.MojoSucceeded
+          && !goals.has("check")
+          && !(goals.verify() && Reactor.hasGoal(module, "check"))
+          && !Boolean.parseBoolean(valueOf(event, "testFailureIgnore"))) {
+        BuildResult result = BuildResult.of(Reactor.runsOf(module), options);
+        if (result.hasBug()) {
+          result.check(true, true);
+        }
+      }
+    } catch (BuildException | ExpressionEvaluationException e) {
+      throw new IllegalStateException(e.getMessage());
     }
   }
 
@@ -268,43 +306,6 @@ final class TestExecutions {
   /** Adds all later executions to a deep search. */
   void addTo(DeepBuild search) {
     deep = search;
-  }
-
-  void repeatWith(BuildPluginManager manager) {
-    plugins = manager;
-  }
-
-  /** Repeats an execution at once, while the servers of an integration test still run. */
-  private void repeatForBaseline(ExecutionEvent event, TestRun run, BuildOptions options) {
-    Xpp3Dom configuration = event.getMojoExecution().getConfiguration();
-    String argLine = configuration.getChild("argLine").getValue();
-    if (configuration.getChild("summaryFile") != null) { // Failsafe judges only the first run
-      configuration
-          .getChild("summaryFile")
-          .setValue(run.directory().resolve("summary.xml").toString());
-    }
-    BaselineRuns.Tests again =
-        number -> {
-          // Surefire skips an execution whose configuration it has already run.
-          configuration.getChild("argLine").setValue(argLine + " -DredflagRun=" + number);
-          try {
-            Objects.requireNonNull(plugins)
-                .executeMojo(event.getSession(), event.getMojoExecution());
-            return true;
-          } catch (MojoFailureException e) {
-            return false;
-          } catch (MojoExecutionException
-              | PluginConfigurationException
-              | PluginManagerException e) {
-            throw new IllegalStateException(
-                "Redflag cannot repeat the tests: " + e.getMessage(), e);
-          }
-        };
-    try {
-      BaselineRuns.repeat(run, options, again, log::info);
-    } catch (BuildException e) {
-      throw new IllegalStateException(e.getMessage(), e);
-    }
   }
 
   /** Returns the key of an event's execution if it runs tests. */

@@ -1,6 +1,5 @@
 package dev.redflag.build;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
@@ -13,6 +12,7 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.suppress.SuppressionException;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.deep.DeepOptions;
+import dev.redflag.deep.SelectedSteps;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.scan.change.Diff;
 import java.io.File;
@@ -38,13 +38,14 @@ public final class BuildOptions {
 
   private static final String STABLE_RUNS = "stableRuns";
 
+  private static final int DEFAULT_STABLE_RUNS = 5;
   private static final String FAIL_ON_CANDIDATES = "failOnCandidates";
 
   private final Map<Option, String> texts;
   private final Options options;
   private final Suppressions suppressions;
   private final Path baseline;
-  private final int stableRuns;
+  private final @Nullable SelectedSteps steps;
   private final boolean failOnCandidates;
   private final @Nullable DeepOptions deep;
 
@@ -54,7 +55,7 @@ public final class BuildOptions {
   private BuildOptions(
       Map<Option, String> texts,
       Path baseline,
-      int stableRuns,
+      @Nullable SelectedSteps steps,
       boolean failOnCandidates,
       @Nullable DeepOptions deep,
       Path root)
@@ -64,7 +65,7 @@ public final class BuildOptions {
     this.suppressions = Suppressions.read(options.suppressions());
     this.baseline = baseline;
     options.explore().readReplay();
-    this.stableRuns = stableRuns;
+    this.steps = steps;
     this.failOnCandidates = failOnCandidates;
     this.deep = deep;
     this.root = root;
@@ -93,7 +94,7 @@ public final class BuildOptions {
       throws BuildException {
     try {
       Map<String, String> ofAgent = new LinkedHashMap<>(given);
-      int stableRuns = BaselineRuns.stableRuns(ofAgent.remove(STABLE_RUNS));
+      int stableRuns = stableRuns(ofAgent.remove(STABLE_RUNS));
       boolean failOnCandidates = isOn(FAIL_ON_CANDIDATES, ofAgent.remove(FAIL_ON_CANDIDATES));
       Map<Option, String> named = byOption(ofAgent);
       named.computeIfPresent(Option.CONFIG, (option, path) -> resolve(path, directories));
@@ -122,16 +123,27 @@ public final class BuildOptions {
       }
       DeepOptions.adjustRepeat(texts);
       DeepOptions deep = isDeep ? DeepOptions.of(texts) : null;
+      SelectedSteps steps =
+          isDeep ? null : SelectedSteps.of(texts, writingBaseline ? stableRuns : 0);
       return new BuildOptions(
-          deep == null ? texts : deep.ordinary(),
+          deep != null ? deep.ordinary() : steps != null ? steps.ordinary() : texts,
           baseline,
-          (writingBaseline && !isDeep) ? stableRuns : 0,
+          steps,
           failOnCandidates && !writingBaseline,
           deep,
           directories.get(directories.size() - 1));
     } catch (OptionException | SuppressionException e) {
       throw new BuildException("Redflag: " + e.getMessage() + ".");
     }
+  }
+
+  /** Reads the value of {@code stableRuns}, which is null if it is not given. */
+  private static int stableRuns(@Nullable String value) throws BuildException {
+    if (value != null && !value.strip().matches("[0-9]{1,4}")) {
+      throw new BuildException(
+          "Redflag: option 'stableRuns' is '" + value + "', but must be a number from 0 to 9999.");
+    }
+    return value == null ? DEFAULT_STABLE_RUNS : Integer.parseInt(value.strip());
   }
 
   private static Map<Option, String> byOption(Map<String, String> given) throws OptionException {
@@ -208,9 +220,16 @@ public final class BuildOptions {
     return options.repeat() != null;
   }
 
-  /** Returns true if the build repeats tests that have no annotation for that. */
-  public boolean repeatsTests() {
-    return deep != null || stableRuns > 0 || Guard.isNeededBy(options);
+  /**
+   * Returns the steps that follow each ordinary run, or null if there are none or deep runs all.
+   */
+  @Nullable SelectedSteps steps() {
+    return steps;
+  }
+
+  /** Returns true if a step alone must fail the build where a racing test would. */
+  public boolean failsTestsForSteps() {
+    return steps != null && options.explore().failsTests();
   }
 
   /** Returns true if some tests must run only once. */
@@ -220,15 +239,6 @@ public final class BuildOptions {
 
   FailurePolicy policy() {
     return options.reporting().policy();
-  }
-
-  /** Returns how many further runs in a row must add nothing; 0 unless a baseline is written. */
-  int stableRuns() {
-    return stableRuns;
-  }
-
-  long totalSeconds() {
-    return options.explore().totalMillis() / 1_000;
   }
 
   /** Returns true if the build must scan, and fail on a new candidate. */
@@ -270,27 +280,6 @@ public final class BuildOptions {
     all.putIfAbsent(Option.SCHEDULE_DIR, defaultScheduleDirectory.toAbsolutePath().toString());
 
     OptionReader.writeSession(all, directory);
-  }
-
-  /**
-   * Returns the options of a short exploration for a baseline. Returns null if the user has decided
-   * about exploration, or if these options do not allow it.
-   */
-  @Nullable BuildOptions exploring() {
-    if (texts.containsKey(Option.EXPLORE) || texts.containsKey(Option.REPLAY)) {
-      return null;
-    }
-    Map<Option, String> all = new EnumMap<>(texts);
-    TestRun.skipUnrepeatableTests(all);
-    all.put(Option.EXPLORE, "true");
-    all.putIfAbsent(Option.SCHEDULES, "20");
-    all.putIfAbsent(Option.FOR, "3s");
-    all.putIfAbsent(Option.TOTAL, "1m");
-    try {
-      return new BuildOptions(all, baseline, 0, false, null, root);
-    } catch (OptionException | SuppressionException e) {
-      return null;
-    }
   }
 
   /**

@@ -11,7 +11,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
-import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
 import dev.redflag.report.session.InterimReports;
@@ -32,7 +32,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -166,10 +165,6 @@ public final class BuildResult {
     }
   }
 
-  Run run() {
-    return run;
-  }
-
   /** Returns true if no test ran. */
   public boolean isEmpty() {
     return empty;
@@ -182,6 +177,11 @@ public final class BuildResult {
 
   private Verdict verdict() {
     return Verdict.of(run, options.policy());
+  }
+
+  /** Returns true if a finding or a failed schedule fails the build. */
+  public boolean hasBug() {
+    return verdict() == Verdict.RACE;
   }
 
   /** Returns true if the console has a finding to show. */
@@ -210,12 +210,6 @@ public final class BuildResult {
    */
   public String nextSteps(String baseline) {
     return text.nextSteps(baseline);
-  }
-
-  /** Returns the lines that a baseline needs for the findings that it does not cover yet. */
-  Set<String> baselineLines() {
-    return Set.copyOf(
-        Baseline.of(run.openResults()).lines().map(Baseline::withoutComment).toList());
   }
 
   /** Returns the remarks and the summary line. Those of a passing build are brief. */
@@ -299,7 +293,7 @@ public final class BuildResult {
   }
 
   /** Lets the replay lines of a run outlive the build directory. */
-  static void keepSchedules(Run run, BuildOptions options) {
+  private static void keepSchedules(Run run, BuildOptions options) {
     Exploration exploration = run.exploration();
     if (exploration != null) {
       Stream<String> ofFailures =

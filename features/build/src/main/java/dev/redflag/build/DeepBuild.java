@@ -71,11 +71,11 @@ public final class DeepBuild {
     perform(() -> run.execute(loaded -> scanWith(scanning)));
   }
 
-  private interface Work {
+  interface Work {
     void run() throws IOException, OptionException, InterruptedException;
   }
 
-  private static void perform(Work work) throws BuildException {
+  static void perform(Work work) throws BuildException {
     try {
       work.run();
     } catch (IOException | OptionException e) {

@@ -1,15 +1,11 @@
 package dev.redflag.build;
 
-import dev.redflag.agent.guard.BuildRecord;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.agent.options.Option;
-import dev.redflag.agent.options.OptionException;
-import dev.redflag.agent.options.OptionReader;
-import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.deep.SelectedRun;
 import dev.redflag.report.session.SessionFolder;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -18,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,55 +37,10 @@ public record TestRun(Path directory) {
       Files.createDirectories(directory);
       options.writeTo(directory, agentDirectory.resolve("schedules"));
       layout.writeTo(directory);
-      if (options.repeatsTests()) {
-        BuildRecord.start(directory, portsBefore(layout));
-      }
+
       return flagFor(directory.toAbsolutePath(), agentDirectory);
     } catch (IOException e) {
       throw new BuildException("Redflag cannot prepare '" + directory + "'", e);
-    }
-  }
-
-  /** The first run that a build prepares lists the ports, unless its plugin has done so earlier. */
-  private static synchronized OpenPorts portsBefore(BuildLayout layout) throws IOException {
-    BuildLayout.Build build = layout.build();
-    if (build == null) {
-      return OpenPorts.now();
-    }
-    if (!BuildRecord.isIn(build.directory())) {
-      BuildRecord.start(Files.createDirectories(build.directory()), OpenPorts.now());
-    }
-    return BuildRecord.read(build.directory()).ports();
-  }
-
-  /** Gives a repetition of the tests the whole total time of exploration. */
-  void renewTotalTime() throws BuildException {
-    try {
-      BuildLayout.Build build = BuildLayout.read(directory).build();
-      if (build != null) {
-        Files.deleteIfExists(build.ledger());
-      }
-    } catch (IOException | OptionException e) {
-      throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
-    }
-  }
-
-  /** Guards the later JVMs of this run, and makes them skip the tests that must run only once. */
-  void skipUnrepeatableTests() throws BuildException {
-    try {
-      Map<Option, String> options = OptionReader.readSession(directory);
-      skipUnrepeatableTests(options);
-      OptionReader.writeSession(options, directory);
-      BuildRecord.markRepeating(directory);
-    } catch (IOException | OptionException e) {
-      throw new BuildException("Redflag cannot repeat the tests in '" + directory + "'", e);
-    }
-  }
-
-  static void skipUnrepeatableTests(Map<Option, String> options) {
-    String once = options.get(Option.NOT_REPEATED);
-    if (once != null) {
-      options.merge(Option.DISABLED_TESTS, once, (disabled, more) -> disabled + ':' + more);
     }
   }
 
@@ -160,9 +110,9 @@ public record TestRun(Path directory) {
       return null;
     }
     SessionFolder.Outcome outcome = SessionFolder.at(directory).outcome();
-    Run run = new ExploredRun(this).addTo(new FirstCounts(directory).applyTo(outcome.merged(tool)));
+    Run run = outcome.merged(tool);
     if (outcome.attached() > 0) {
-      return new Result(run, outcome.attached());
+      return new Result(SelectedRun.addTo(run, directory), outcome.attached());
     }
     if (!Files.exists(directory.resolve(TESTS_RAN))) {
       return null;

@@ -55,7 +55,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
       return null;
     }
 
-    /** Returns true if a test of a result does what the guard of its command refuses. */
+    /** Returns true if a test of a result has an effect outside the build. */
     default boolean meetsGuard(Result result) {
       return false;
     }
@@ -208,7 +208,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
       sentences.add("The next command sets that option, so it takes the guess for a fact.");
     }
     if (origins.meetsGuard(result)) {
-      sentences.add("Its test has an effect outside the build, which the next command refuses.");
+      sentences.add("Its test has an effect outside the build, which the next command has again.");
     }
     return new Digest.Entry(
         result.id(),

@@ -70,13 +70,14 @@ final class ClassTask {
     this.waiting = new TreeSet<>(tests);
     this.covers = covers;
     this.millis = Math.max(1, millis);
+    this.isInPlace = step == DeepStep.EXPLORATION && type.launch.origin().exploresInPlace;
   }
 
   /** Returns what a step has to do with a class. */
   static List<ClassTask> of(DeepStep step, TestClass type, Set<Integer> holderMarks) {
     Set<String> tests = new TreeSet<>(type.tests.keySet());
     tests.removeAll(type.ofOtherEngine);
-    if (tests.isEmpty() && step != DeepStep.REHEARSALS) {
+    if (tests.isEmpty() && step != DeepStep.REHEARSALS && step != DeepStep.RERUNS) {
       return List.of();
     }
     return switch (step) {
@@ -84,6 +85,8 @@ final class ClassTask {
           (type.marks.contains(MethodMarks.DATABASE) || !type.writers.isEmpty())
               ? rehearsalsOf(type)
               : List.of();
+      case RERUNS ->
+          List.of(new ClassTask(step, type, type.tests.keySet(), type.marks, type.millis()));
       case TWINS -> List.of(new ClassTask(step, type, tests, type.marks, millisAsTwins(type)));
       case SHARING -> {
         Set<Integer> reached = new HashSet<>(type.marks);

@@ -49,12 +49,12 @@ public record DeepOptions(
     ordinary.putAll(given);
     IGNORED.forEach(ordinary::remove);
     Set<Option> leftOut = EnumSet.noneOf(Option.class);
-    for (DeepStep step : DeepStep.values()) {
+    for (DeepStep step : DeepStep.SELECTABLE) {
       if (ordinary.containsKey(step.option) && !Options.flag(step.option, ordinary)) {
         leftOut.add(step.option);
       }
-      ordinary.remove(step.option);
     }
+    SelectedSteps.takeFrom(ordinary);
     String since = ordinary.remove(Option.SINCE);
     boolean addsStarts = since != null && !ordinary.containsKey(Option.TOTAL);
     if (addsStarts) {

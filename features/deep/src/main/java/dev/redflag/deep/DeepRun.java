@@ -1,12 +1,10 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.guard.BuildRecord;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.file.Directories;
-import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
@@ -15,7 +13,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
-import dev.redflag.deep.agent.TestLog;
+import dev.redflag.repeat.record.TestLog;
 import dev.redflag.report.Version;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -111,9 +109,7 @@ public final class DeepRun implements AutoCloseable {
     texts.put(Option.DEEP, logs.toString());
     texts.put(Option.FAIL_TESTS, Boolean.toString(suite.isGate() && options.failsTests()));
     OptionReader.writeSession(texts, suite.directory());
-    if (!BuildRecord.isIn(suite.directory())) {
-      BuildRecord.start(suite.directory(), OpenPorts.now());
-    }
+
     Files.deleteIfExists(suite.log());
     unread.put(suite, logs);
   }
@@ -199,9 +195,9 @@ public final class DeepRun implements AutoCloseable {
     if (logs == null) {
       return null;
     }
-    OrdinaryRun run = new OrdinaryRun(suite, logs, omissions, scope);
+    OrdinaryRun run = new OrdinaryRun(suite, logs, omissions, scope, DeepStep.OF_DEEP);
     suites.add(run);
-    for (DeepStep step : DeepStep.values()) {
+    for (DeepStep step : DeepStep.OF_DEEP) {
       if (obstacleTo(step, run) == null && !repeater.isStopped()) {
         repeater.add(step, run);
         if (step == DeepStep.TWINS) {
@@ -214,7 +210,7 @@ public final class DeepRun implements AutoCloseable {
 
   private @Nullable String obstacleTo(DeepStep step, OrdinaryRun suite) {
     try {
-      Options.of(step.optionsFrom(suite.options));
+      Options.of(step.optionsFrom(suite.options, true));
     } catch (OptionException e) {
       return String.valueOf(e.getMessage());
     }
@@ -224,7 +220,7 @@ public final class DeepRun implements AutoCloseable {
   }
 
   private void noteIdleSteps() {
-    for (DeepStep step : DeepStep.values()) {
+    for (DeepStep step : DeepStep.OF_DEEP) {
       if (step.whyIdle != null && !repeater.hasTests(step)) {
         String reason =
             suites.stream()
@@ -365,9 +361,7 @@ public final class DeepRun implements AutoCloseable {
       coverage.add("the scan read " + Plural.of(scan.classes(), "class") + ".");
     }
     coverage.addAll(repeater.coverage(all));
-    if (isComplete
-        && faults.isEmpty()
-        && Stream.of(DeepStep.values()).noneMatch(repeater::hasTests)) {
+    if (isComplete && faults.isEmpty() && DeepStep.OF_DEEP.stream().noneMatch(repeater::hasTests)) {
       coverage.add(
           "only the ordinary run and the scan checked anything, because no other step applies.");
     }

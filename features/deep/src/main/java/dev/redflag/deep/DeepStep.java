@@ -3,6 +3,7 @@ package dev.redflag.deep;
 import dev.redflag.agent.options.Option;
 import dev.redflag.detectors.DetectorCatalog;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,17 @@ enum DeepStep {
       5,
       Option.EXPLORE,
       1,
-      "no repeatable test runs your code in two threads at once");
+      "no repeatable test runs your code in two threads at once"),
+
+  /** The tests as they are, which only a baseline needs. */
+  RERUNS("reruns", 0, Option.REPETITION, 1, null);
 
   static final int COUNT = 5;
+
+  static final List<DeepStep> OF_DEEP = List.of(REHEARSALS, TWINS, SHARING, EXPLORATION);
+
+  /** The steps that an option runs alone. */
+  static final List<DeepStep> SELECTABLE = List.of(REHEARSALS, TWINS, EXPLORATION);
 
   final String noun;
   final int number;
@@ -46,19 +55,26 @@ enum DeepStep {
     return option == Option.TWINS;
   }
 
-  /** Returns the options of this step, given those of the ordinary run. */
-  Map<Option, String> optionsFrom(Map<Option, String> ordinary) {
+  /**
+   * Returns the options of this step, given those of the ordinary run. A step alone checks what the
+   * user has asked for, and deep chooses for itself.
+   */
+  Map<Option, String> optionsFrom(Map<Option, String> ordinary, boolean isDeep) {
     Map<Option, String> options = new EnumMap<>(ordinary);
+    options.keySet().removeAll(List.of(Option.REPEAT, Option.EXPLORE_MAIN, Option.TOTAL));
     options.put(option, "true");
+    options.put(Option.REPETITION, "true");
     options.put(Option.FAIL_TESTS, "false");
     if (this != EXPLORATION) {
       options.put(Option.NOT_EXPLORED, "*"); // The ordinary run has explored the marked tests.
+      options.remove(Option.IN_PLACE);
     }
-    if (this == REHEARSALS) {
+    if (isDeep && this == REHEARSALS) {
       options.put(
           Option.ONLY_PROJECT, "true"); // The ordinary run and twins check the dependencies.
     }
-    if (runsTwins()
+    if (isDeep
+        && runsTwins()
         && options
             .getOrDefault(Option.DETECTOR, DetectorCatalog.DEFAULT)
             .equals(DetectorCatalog.DEFAULT)) {

@@ -7,17 +7,22 @@ import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.repeat.record.TestPlan;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +32,37 @@ final class Discoveries {
    * Where a result was first found.
    *
    * @param guessed the classes that were shared without being declared thread-safe
+   * @param outputs the files of the ordinary run that the step has used. They are old in the next
+   *     build.
    */
   private record Source(
-      DeepStep step, OrdinaryRun origin, List<String> guessed, boolean isInPlace) {}
+      DeepStep step,
+      OrdinaryRun origin,
+      List<String> guessed,
+      boolean isInPlace,
+      List<Path> outputs) {}
 
   private final List<Run> runs = new ArrayList<>();
   private final Map<String, Source> sources = new HashMap<>();
+
+  /** The tests that have attempted an effect only when they were repeated. */
+  private final Set<String> refused = new HashSet<>();
 
   void addScan(Run scan) {
     runs.add(scan);
   }
 
-  void add(Repetition repetition, Run found) {
+  void add(Repetition repetition, RepetitionResult outcome) throws IOException {
+    Run found = outcome.run();
+    List<Path> outputs = repetition.changedOutputs();
+    outcome
+        .leftOut()
+        .forEach(
+            (test, miss) -> {
+              if (miss == Miss.REFUSED) {
+                refused.add(test);
+              }
+            });
     for (Result result : found.results()) {
       DeepStep step = repetition.stepOf(testsOf(result, repetition.origin));
       List<String> guessed =
@@ -47,7 +71,7 @@ final class Discoveries {
               : List.of();
       sources.merge(
           result.id(),
-          new Source(step, repetition.origin, guessed, repetition.isInPlace),
+          new Source(step, repetition.origin, guessed, repetition.isInPlace, outputs),
           (first, next) -> first.step == DeepStep.SHARING ? next : first);
     }
     runs.add(judge(repetition, found));
@@ -156,6 +180,15 @@ final class Discoveries {
           finding.kind() == Finding.Kind.DEADLOCK ? Option.DEADLOCKS : Option.ATOMICITY, "true");
     }
     List<String> tests = List.copyOf(origin.withPrerequisites(testsOf(result, origin)));
+    if (!Collections.disjoint(tests, refused)) {
+      return ""; // The ordinary run of that command might have the effect.
+    } else if (source != null && !source.outputs.isEmpty() && schedule == null) {
+      options.put(
+          Option.RESTORED_PATHS,
+          source.outputs.stream()
+              .map(Path::toString)
+              .collect(Collectors.joining(File.pathSeparator)));
+    }
     if (tests.isEmpty() && schedule == null && source != null) {
       return ""; // The step would repeat every test, also those that are not safe to repeat.
     }

@@ -18,10 +18,10 @@ enum Miss {
       "Races until then count. If later tests suffer, use not-repeated."),
   FAILED(
       "they failed or skipped themselves when they were repeated",
-      "See repetitions.log for what they need."),
+      "See the output of the repetitions for what they need."),
   NOT_RUN(
       "their framework did not run them again",
-      "See repetitions.log, and check that their names are the same in each run.");
+      "See the output of the repetitions, and check that their names are the same in each run.");
 
   private final String reason;
   final String advice;
@@ -49,6 +49,11 @@ enum Miss {
 
   boolean isOfTwins() {
     return this == NOT_TWINNED || this == UNFINISHED;
+  }
+
+  /** Returns true if the summary of a step alone counts such tests. */
+  boolean isInSummary() {
+    return isOfTwins() || this == NOT_EXPLORED || this == FAILED_AFTER_REHEARSAL;
   }
 
   /** Returns the steps that must not, or need not, repeat such a test again. */

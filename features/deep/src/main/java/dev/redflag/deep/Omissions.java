@@ -1,6 +1,6 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.guard.Consent;
+import dev.redflag.repeat.guard.Consent;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;

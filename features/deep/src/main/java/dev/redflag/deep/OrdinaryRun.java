@@ -1,6 +1,5 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
@@ -12,8 +11,10 @@ import dev.redflag.agent.tests.UnmatchedTests;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.deep.Omissions.Reason;
-import dev.redflag.deep.agent.RecordedJvm;
-import dev.redflag.deep.agent.TestLog;
+import dev.redflag.deep.agent.MethodMarks;
+import dev.redflag.repeat.record.Effect;
+import dev.redflag.repeat.record.RecordedJvm;
+import dev.redflag.repeat.record.TestLog;
 import dev.redflag.report.session.SessionFolder;
 import dev.redflag.text.Quotes;
 import dev.redflag.text.TestPattern;
@@ -40,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the logs of a suite's ordinary run say about its tests. */
 final class OrdinaryRun {
-  private static final String ALONE = "To repeat them, run a step alone, as with the option twins.";
+  private static final String UNFILTERED =
+      "Run the build without a filter of test methods, and with at most one @Factory class.";
 
   /** The advice on consent names these tests. */
   private static final Reason HAS_EFFECT = new Reason("they have an effect outside the build", "");
@@ -50,6 +52,18 @@ final class OrdinaryRun {
 
   final TestSuite suite;
   final Map<Option, String> options;
+
+  /** False if the user has selected the steps. */
+  final boolean isDeep;
+
+  /** Whether the user has asked for that. */
+  final boolean exploresInPlace;
+
+  /** The tests that have used a second thread. */
+  final Set<String> threaded;
+
+  /** The tests that are repeated although they have failed. Only exploration alone takes those. */
+  final Set<String> flaky = new HashSet<>();
 
   /** The directories and jars from which the tests have loaded main code. */
   final Set<Path> mainCode = new LinkedHashSet<>();
@@ -67,7 +81,7 @@ final class OrdinaryRun {
   final Set<String> withEffects = new HashSet<>();
 
   private final Set<TestLog.Kind> kinds;
-  private final Path logs;
+  final Path logs;
 
   /** How many tests have passed, with each invocation of a method. */
   final long passes;
@@ -92,12 +106,24 @@ final class OrdinaryRun {
   /**
    * Reads the logs in a directory, and adds the tests that must not be repeated to the omissions.
    */
-  OrdinaryRun(TestSuite suite, Path logs, Omissions omissions, @Nullable ChangeScope scope)
+  OrdinaryRun(
+      TestSuite suite,
+      Path logs,
+      Omissions omissions,
+      @Nullable ChangeScope scope,
+      List<DeepStep> steps)
       throws IOException, OptionException {
     this.suite = suite;
     this.logs = logs;
     this.options = OptionReader.readSession(suite.directory());
     List<TestLog.Line> lines = TestLog.readAll(logs);
+    this.isDeep = steps.equals(DeepStep.OF_DEEP);
+    this.exploresInPlace = Options.flag(Option.IN_PLACE, options);
+    this.threaded = subjectsOf(lines, TestLog.Kind.THREADED);
+    if (steps.equals(List.of(DeepStep.EXPLORATION))) {
+      flaky.addAll(subjectsOf(lines, TestLog.Kind.FAILED));
+      flaky.retainAll(threaded);
+    }
     this.kinds = lines.stream().map(TestLog.Line::kind).collect(Collectors.toSet());
     this.omissions = omissions;
     this.passes = lines.stream().filter(line -> line.kind() == TestLog.Kind.PASSED).count();
@@ -105,8 +131,7 @@ final class OrdinaryRun {
     holders.putAll(scope == null ? Map.of() : scope.unguardedClasses());
     addClasses(lines);
     for (RecordedJvm jvm : jvms.values()) {
-      omissions.consent.follow(
-          Options.of(options), BuildLayout.read(suite.directory()), jvm.properties());
+      omissions.consent.follow(options, BuildLayout.read(suite.directory()), jvm.properties());
     }
     leaveOutExcluded();
     lines.forEach(this::leaveOutAfter);
@@ -121,6 +146,11 @@ final class OrdinaryRun {
         });
     lines.forEach(this::describe);
     measureStarts(lines);
+  }
+
+  /** Returns true if the repetitions have a total time to divide. */
+  boolean hasTotal() {
+    return isDeep || options.containsKey(Option.TOTAL);
   }
 
   private boolean matters(String test) {
@@ -145,7 +175,7 @@ final class OrdinaryRun {
             line.subject(),
             classes.computeIfAbsent(
                 List.of(line.jvm(), launch.settings(), line.value()),
-                key -> new TestClass(words[2], launch, words[1])));
+                key -> new TestClass(words[2], launch, words[1], classOf.size())));
       }
     }
   }
@@ -176,10 +206,14 @@ final class OrdinaryRun {
   private void leaveOutAfter(TestLog.Line line) {
     Reason reason =
         switch (line.kind()) {
-          case FAILED -> new Reason("they failed in the ordinary run", FIX);
+          case FAILED ->
+              flaky.contains(line.subject())
+                  ? null
+                  : new Reason("they failed in the ordinary run", FIX);
           case UNSELECTABLE ->
-              new Reason("Redflag cannot run them without tests that the build may exclude", ALONE);
-          case SERVER, HOST, PROCESS, FILE -> HAS_EFFECT;
+              new Reason(
+                  "Redflag cannot run them without tests that the build may exclude", UNFILTERED);
+          case SERVER, HOST, PROCESS, FILE, NATIVE -> HAS_EFFECT;
           case FULL_HEAP ->
               new Reason(
                   "they fill the heap", "If they do not mean to, give the tests a larger -Xmx.");
@@ -272,7 +306,7 @@ final class OrdinaryRun {
           type.isUnskippable |= unskippable.contains(test);
           if (leftOut.containsKey(test) && unskippable.contains(test)) {
             indivisible.add(type);
-          } else if (!passed.contains(test)) {
+          } else if (!passed.contains(test) && !flaky.contains(test)) {
             leftOut.putIfAbsent(
                 test,
                 (lastByJvm.containsValue(test) && !aborted.contains(test))
@@ -301,6 +335,7 @@ final class OrdinaryRun {
             TestLog.Kind.HOST,
             TestLog.Kind.PROCESS,
             TestLog.Kind.FILE,
+            TestLog.Kind.NATIVE,
             TestLog.Kind.FAILED)) {
       subjectsOf(lines, kind).stream()
           .filter(name -> !classOf.containsKey(name))
@@ -341,6 +376,12 @@ final class OrdinaryRun {
         case ENTERED -> type.marks.addAll(line.numbers());
         case CONCURRENT ->
             type.concurrent.computeIfAbsent(test, key -> new HashSet<>()).addAll(line.numbers());
+        case THREADED -> {
+          if (!isDeep) { // Exploration alone also takes the tests whose threads run no main code.
+            type.tests.putIfAbsent(test, (long) line.numbers().get(0));
+            type.concurrent.computeIfAbsent(test, key -> new HashSet<>()).add(MethodMarks.of(test));
+          }
+        }
         case SHARING -> type.sharing.add(test);
         case OTHER_ENGINE -> type.ofOtherEngine.add(test);
         case WRITER -> type.writers.computeIfAbsent(test, key -> new TreeSet<>()).add(line.value());

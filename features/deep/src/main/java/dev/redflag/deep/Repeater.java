@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * thread repeats at a time, and any other may read the results.
  */
 final class Repeater {
+  /** Stands for no limit of the total time. */
+  static final long UNLIMITED = TimeUnit.HOURS.toMillis(1_000);
+
   private static final long PROGRESS_SECONDS = 20;
 
   private interface Planner {
@@ -110,6 +113,11 @@ final class Repeater {
 
   synchronized boolean hasTests(DeepStep step) {
     return ledgerOf(step).countPlanned() > 0;
+  }
+
+  /** Returns what a function reads from the accounts of a step. */
+  synchronized <T extends @Nullable Object> T read(DeepStep step, Function<StepLedger, T> reader) {
+    return reader.apply(ledgerOf(step));
   }
 
   synchronized long millisLeft() {
@@ -224,7 +232,7 @@ final class Repeater {
     List<RepetitionResult> results = RepetitionResult.read(repetition, tool, !isStopped);
     RepetitionResult result = results.get(0);
     repetition.origin.noteRefusals(repetition.log(), repetition.testsOf(repetition.step).keySet());
-    discoveries.add(repetition, result.run());
+    discoveries.add(repetition, result);
     results.forEach(each -> account(repetition, each));
     long end = now();
     if (results.size() > 1) { // The time after the first step's share went to the twins.
@@ -246,7 +254,7 @@ final class Repeater {
       if (task.step == step) {
         task.hasRun |= task.waiting.stream().anyMatch(result::hasCovered);
         task.cutShort =
-            repetition.origin.options.containsKey(Option.FOR)
+            (repetition.origin.options.containsKey(Option.FOR) || !repetition.origin.hasTotal())
                 ? 0
                 : result.countCutShort(task.tests);
         if (step == repetition.step) {
@@ -339,7 +347,13 @@ final class Repeater {
     DeepStep step = running.stepOf(logged);
     StepLedger ledger = ledgerOf(step);
     logged.retainAll(running.testsOf(step).keySet());
-    for (DeepStep idle : DeepStep.values()) {
+    String done = ledger.countDoneWith(logged) + " of " + Plural.of(ledger.countPlanned(), "test");
+    String left = running.origin.hasTotal() ? "; " + clockTime(deadline - now()) + " left." : ".";
+    if (!running.origin.isDeep) {
+      console.accept("Redflag: " + step.noun + ": " + done + left);
+      return;
+    }
+    for (DeepStep idle : DeepStep.OF_DEEP) {
       if (idle.whyIdle != null && latestStep < idle.number && idle.number < step.number) {
         console.accept(
             "Redflag: step %d of %d, %s: %s."
@@ -352,15 +366,14 @@ final class Repeater {
     }
     latestStep = Math.max(latestStep, step.number);
     console.accept(
-        "Redflag: %s %s: %d of %s; %s left."
+        "Redflag: %s %s: %s%s"
             .formatted(
                 step.number < latestStep
                     ? "more"
                     : "step " + step.number + " of " + DeepStep.COUNT + ',',
                 step.noun,
-                ledger.countDoneWith(logged),
-                Plural.of(ledger.countPlanned(), "test"),
-                clockTime(deadline - now())));
+                done,
+                left));
   }
 
   /** Returns a duration as minutes and seconds. */

@@ -1,23 +1,28 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.guard.BuildRecord;
+import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.file.ProcessTree;
-import dev.redflag.deep.agent.BuildReports;
-import dev.redflag.deep.agent.RecordedJvm;
-import dev.redflag.deep.agent.TestLog;
-import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.repeat.guard.BuildFiles;
+import dev.redflag.repeat.guard.Undo;
+import dev.redflag.repeat.launch.TestSelection;
+import dev.redflag.repeat.record.RecordedJvm;
+import dev.redflag.repeat.record.TestLog;
+import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.report.session.SessionFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,17 +49,24 @@ final class Repetition implements AutoCloseable {
 
   /** Starts the JVM of a repetition. */
   interface Starter {
-    /** Returns the process, given the directory with its options and its plan. */
-    Process start(RecordedJvm jvm, Path session, Path log) throws IOException;
+    /**
+     * Returns the process, given the directory with its options and its plan, and the file for its
+     * output unless that is the console.
+     */
+    Process start(RecordedJvm jvm, Path session, @Nullable Path log) throws IOException;
   }
 
   static final Starter JVM =
       (jvm, session, log) -> {
-        Process process =
-            jvm.builderFor(session)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
+        ProcessBuilder builder = jvm.builderFor(session);
+        if (log == null) {
+          builder.inheritIO().redirectInput(ProcessBuilder.Redirect.PIPE);
+        } else {
+          builder
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        }
+        Process process = builder.start();
         process.getOutputStream().close();
         return process;
       };
@@ -77,6 +89,9 @@ final class Repetition implements AutoCloseable {
   private volatile @Nullable Process process;
   private volatile boolean isCancelled;
 
+  /** Guarded by this object. */
+  private final Set<Path> restored = new HashSet<>();
+
   /**
    * Writes the options and the plan.
    *
@@ -96,8 +111,13 @@ final class Repetition implements AutoCloseable {
           Map<String, Long> ofStep = tests.computeIfAbsent(task.step, key -> new TreeMap<>());
           task.waiting.forEach(test -> ofStep.put(test, time));
         });
+    // The order of the tasks matters only if the time may end before them.
     List<TestClass> classes =
-        lastStarts.keySet().stream().map(task -> task.type).distinct().toList();
+        lastStarts.keySet().stream()
+            .map(task -> task.type)
+            .distinct()
+            .sorted(Comparator.comparingInt(type -> origin.hasTotal() ? 0 : type.position))
+            .toList();
     this.graceMillis =
         GRACE_MILLIS
             + GRACE_FACTOR
@@ -117,7 +137,7 @@ final class Repetition implements AutoCloseable {
   }
 
   private void writeOptions(long millis) throws IOException, OptionException {
-    Map<Option, String> options = step.optionsFrom(origin.options);
+    Map<Option, String> options = step.optionsFrom(origin.options, origin.isDeep);
     if (steps().contains(DeepStep.TWINS)) {
       options.put(Option.TWINS, "true");
     }
@@ -127,27 +147,43 @@ final class Repetition implements AutoCloseable {
           String.join(":", origin.holders.keySet()),
           (own, more) -> own + ':' + more);
     } else if (step == DeepStep.EXPLORATION) {
-      long longest =
-          lastStarts.keySet().stream().mapToLong(ClassTask::searchLimit).max().orElseThrow();
-      int searches = lastStarts.keySet().iterator().next().searches;
       if (isInPlace) {
         options.put(Option.IN_PLACE, "true");
       }
-      options.putIfAbsent(Option.FOR, longest / 1_000 + "s");
-      options.put(Option.TOTAL, searches > 0 ? NO_TOTAL : Math.max(1, millis / 1_000) + "s");
-      // The same seed would only repeat the schedules of the earlier search.
+      if (origin.hasTotal()) {
+        divideTime(options, millis);
+      }
+    }
+    // The ordinary run has written the files of these names.
+    for (Option output : List.of(Option.SESSION, Option.RECORD)) {
       options.computeIfPresent(
-          Option.SEED, (key, seed) -> Long.toString(Long.parseLong(seed) ^ searches));
+          output,
+          (key, name) -> name.contains("%p") ? name : name.replaceFirst("(\\.\\w+)?$", ".%p$1"));
+    }
+    if (!origin.isDeep
+        && options.containsKey(Option.SESSION)
+        && !origin.options.getOrDefault(Option.SESSION, "").contains("%p")) {
+      options.remove(Option.SESSION); // It gets the results of all JVMs at the end.
     }
     Path directory = session.path();
     options.put(Option.DEEP, directory.toString());
     OptionReader.writeSession(options, directory);
-    BuildRecord.read(origin.suite.directory()).copyTo(directory);
-    BuildRecord.markRepeating(directory);
-    List<BuildLayout.Output> outputs = BuildLayout.read(origin.suite.directory()).outputs();
-    // Exploration remembers under this name which tests have waited longest.
-    String name = String.join(" ", "deep", outputs.toString(), tests().keySet().toString());
-    new BuildLayout(outputs, directory, new BuildLayout.Build(directory, name)).writeTo(directory);
+    BuildFiles.copyRecord(origin.logs, directory);
+    BuildLayout layout = BuildLayout.read(origin.suite.directory());
+    // The console has shown the races of the ordinary run.
+    new BuildLayout(layout.outputs(), origin.suite.log() == null ? layout.shared() : directory)
+        .writeTo(directory);
+  }
+
+  /** Gives each search an equal part of some time, within the limits that are worthwhile. */
+  private void divideTime(Map<Option, String> options, long millis) {
+    List<ClassTask> tasks = List.copyOf(lastStarts.keySet());
+    int searches = tasks.get(0).searches;
+    options.putIfAbsent(Option.FOR, TimePlan.searchMillis(tasks, millis) / 1_000 + "s");
+    options.put(Option.TOTAL, searches > 0 ? NO_TOTAL : Math.max(1, millis / 1_000) + "s");
+    // The same seed would only repeat the schedules of the earlier search.
+    options.computeIfPresent(
+        Option.SEED, (key, seed) -> Long.toString(Long.parseLong(seed) ^ searches));
   }
 
   private void writePlan(List<TestClass> classes, long deadline) throws IOException {
@@ -160,12 +196,16 @@ final class Repetition implements AutoCloseable {
       type.tests.forEach((test, millis) -> patience.put(test, base + GRACE_FACTOR * millis));
       setUpPatience = Math.max(setUpPatience, base + GRACE_FACTOR * type.millis());
     }
+    TestSelection selection = origin.selections.of(launch, containersOf(classes));
     new TestPlan(
             withPrerequisites(),
             new TestPlan.Launch(
                 launch.framework(),
                 classes.stream().map(type -> type.engine).distinct().toList(),
-                origin.selections.of(launch, containersOf(classes)),
+                // Tests that run in parallel may race with each other, which a baseline must cover.
+                (step == DeepStep.RERUNS || launch.framework() != Framework.JUPITER)
+                    ? selection
+                    : selection.oneAtATime(),
                 step == DeepStep.REHEARSALS ? testsOf(DeepStep.TWINS).keySet() : Set.of(),
                 jvm.properties(),
                 deadline,
@@ -220,23 +260,57 @@ final class Repetition implements AutoCloseable {
     return all;
   }
 
-  /** Runs the JVM until it has ended. */
+  /** Runs the JVM until it has ended, and then restores the files that it has changed. */
   void run(Starter starter) throws IOException, InterruptedException {
-    Files.createDirectories(origin.suite.log().resolveSibling("."));
-    Process started = starter.start(origin.jvmOf(launch), session.path(), origin.suite.log());
-    process = started;
+    Path log = origin.suite.log();
+    if (log != null) {
+      Files.createDirectories(log.resolveSibling("."));
+    }
+    Thread atShutdown = new Thread(this::abandon, "Redflag restores files");
+    Runtime.getRuntime().addShutdownHook(atShutdown);
     try {
+      Process started = starter.start(origin.jvmOf(launch), session.path(), log);
+      process = started;
       if (isCancelled) {
         started.destroy();
       }
       started.waitFor(end + END_MILLIS - System.currentTimeMillis(), TimeUnit.MILLISECONDS);
     } finally {
-      if (started.isAlive()) {
-        ProcessTree.kill(started.toHandle());
-        started.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
+      restoreFiles();
+      try {
+        Runtime.getRuntime().removeShutdownHook(atShutdown);
+      } catch (IllegalStateException e) {
+        // The JVM is shutting down, and the hook finds nothing left to do.
       }
-      BuildReports.restore(session.path());
     }
+  }
+
+  private synchronized void restoreFiles() throws IOException {
+    Process started = process;
+    if (started != null && started.isAlive()) {
+      ProcessTree.kill(started.toHandle());
+      started.onExit().completeOnTimeout(started, END_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
+    restored.addAll(new Undo(session.path()).restore());
+  }
+
+  private void abandon() {
+    try {
+      restoreFiles();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns what the ordinary run has created in the project, and this JVM has changed. */
+  synchronized List<Path> changedOutputs() throws IOException {
+    Path project = Path.of(origin.jvmOf(launch).directory());
+    return BuildFiles.createdIn(origin.logs).stream()
+        .filter(
+            file ->
+                file.startsWith(project)
+                    && restored.stream().anyMatch(each -> each.startsWith(file)))
+        .toList();
   }
 
   /** Ends the JVM as Ctrl-C would. Any thread may call this. */
@@ -257,7 +331,7 @@ final class Repetition implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     Directories.delete(session.path().toFile());
   }
 }

@@ -8,11 +8,12 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.deep.agent.TestLog;
-import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.repeat.record.TestLog;
+import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.report.session.SessionFolder;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,9 @@ record RepetitionResult(
     boolean hasChecked,
     boolean hasStoppedAfterPass,
     boolean needsTestJvm) {
+  private static final Set<Notice.Kind> KEPT =
+      Set.of(Notice.Kind.WARNING, Notice.Kind.UNUSED, Notice.Kind.NOTHING_CHECKED);
+
   /**
    * Reads the files of a repetition, which may still be running. Returns a result for each of its
    * steps, in their order.
@@ -83,15 +87,19 @@ record RepetitionResult(
     boolean hasStoppedAfterPass = passed.stream().anyMatch(test -> missed.get(test) == Miss.HUNG);
     passed.removeAll(missed.keySet());
     boolean needsTestJvm = false;
+    Map<String, String> details = new HashMap<>(outcomes.details());
     for (ExploredTest test : exploredIn(run).filter(ExploredTest::hasFailedInWorker).toList()) {
-      needsTestJvm |= missed.remove(TestPlan.keyOf(test.test()), Miss.NOT_EXPLORED);
+      if (missed.remove(TestPlan.keyOf(test.test()), Miss.NOT_EXPLORED)) {
+        details.remove(TestPlan.keyOf(test.test()));
+        needsTestJvm = true;
+      }
     }
     return new RepetitionResult(
         step,
         kept,
         passed,
         missed,
-        outcomes.details(),
+        details,
         outcomes.firstException(),
         hasChecked,
         hasStoppedAfterPass,
@@ -108,6 +116,7 @@ record RepetitionResult(
       case REHEARSALS -> run.rehearsals() != null && !run.rehearsals().methods().isEmpty();
       case TWINS, SHARING ->
           sharing != null && sharing.twins() != null && sharing.twins().twinned() > 0;
+      case RERUNS -> false;
       case EXPLORATION -> exploredIn(run).anyMatch(ExploredTest::isExplored);
     };
   }
@@ -124,14 +133,14 @@ record RepetitionResult(
     for (Notice notice : run.notices()) {
       if (notice.kind() == Notice.Kind.INCOMPLETE) {
         notices.add(StepLedger.broken(reached, notice.text()));
-      } else if (notice.kind() == Notice.Kind.WARNING && step != DeepStep.SHARING) {
+      } else if (step != DeepStep.SHARING && KEPT.contains(notice.kind())) {
         notices.add(notice);
       }
     }
     if (hasNotStarted) {
       notices.add(
           StepLedger.broken(
-              step, "no test JVM started. See " + repetition.origin.suite.log() + "."));
+              step, "no test JVM started. See " + repetition.origin.suite.output() + "."));
     }
     Sharing sharing = run.coverage().sharing();
     return new Run(
@@ -149,7 +158,10 @@ record RepetitionResult(
                     repetition.steps().contains(DeepStep.TWINS) ? sharing.twins() : null)),
         notices,
         step == DeepStep.EXPLORATION
-            ? keptPartOf(run.exploration(), repetition.isInPlace, missed)
+            ? keptPartOf(
+                run.exploration(),
+                repetition.isInPlace && !repetition.origin.exploresInPlace,
+                missed)
             : null,
         run.rehearsals(),
         null);
@@ -158,6 +170,8 @@ record RepetitionResult(
   /**
    * Drops the failures that no schedule has caused: that of a test whose connection was refused,
    * and in place that of a test which fails without the scheduler too.
+   *
+   * @param isInPlace whether Redflag has chosen to explore in place, and not the user
    */
   private static @Nullable Exploration keptPartOf(
       @Nullable Exploration all, boolean isInPlace, Map<String, Miss> missed) {

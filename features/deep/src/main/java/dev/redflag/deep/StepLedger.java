@@ -2,7 +2,9 @@ package dev.redflag.deep;
 
 import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.analysis.run.Run;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,10 @@ final class StepLedger {
   /** The tests that have finished only in a JVM of an earlier step. */
   private final Set<String> followers = new TreeSet<>();
 
+  /** What the JVMs of this step have said about themselves. */
+  private final List<Run> notices = new ArrayList<>();
+
+  private boolean isOfDeep = true;
   private boolean hasChecked;
 
   private String cause = "";
@@ -55,6 +61,8 @@ final class StepLedger {
 
   void add(Repetition repetition, RepetitionResult result) {
     boolean hasOwnJvm = repetition.step == step;
+    isOfDeep = repetition.origin.isDeep;
+    notices.add(new Run(result.run().tool(), List.of(), Coverage.NONE, result.run().notices()));
     finished.addAll(result.finished());
     missed.putAll(result.leftOut());
     missed.keySet().removeAll(finished);
@@ -98,6 +106,7 @@ final class StepLedger {
         && !result.hasChecked()
         && result.leftOut().values().stream()
             .anyMatch(miss -> miss != Miss.HUNG && miss != Miss.REFUSED)
+        && !repetition.origin.flaky.containsAll(result.leftOut().keySet())
         && cause.isEmpty()) {
       cause = result.cause();
       failedSuite = repetition.origin.suite;
@@ -144,6 +153,11 @@ final class StepLedger {
     return hasChecked;
   }
 
+  /** Returns the notices on which all JVMs of this step agree, or null if none has run. */
+  @Nullable List<Notice> commonNotices() {
+    return notices.isEmpty() ? null : Run.merge(notices, notices.get(0).tool()).notices();
+  }
+
   /**
    * Returns the notice of a step that a fault has left without a test. A guessed sharing may do
    * that.
@@ -170,7 +184,7 @@ final class StepLedger {
             + ". "
             + advice
             + " Their output is in "
-            + suite.log()
+            + suite.output()
             + ".");
   }
 
@@ -207,7 +221,10 @@ final class StepLedger {
                     key -> new TreeSet<>())
                 .add(test));
     // The advice on consent names the refused tests.
-    byReason.keySet().removeIf(reason -> reason.miss == Miss.REFUSED);
+    byReason
+        .keySet()
+        .removeIf(
+            reason -> reason.miss == Miss.REFUSED || (!isOfDeep && reason.miss.isInSummary()));
     List<Gap> gaps = new ArrayList<>();
     byReason.forEach(
         (reason, tests) ->

@@ -23,6 +23,9 @@ final class TestClass {
   /** The engine of the JUnit Platform, if that runs the class. */
   final String engine;
 
+  /** Grows with the order of the classes in the ordinary run. */
+  final int position;
+
   /** By test, its time without the set-up before it. */
   final Map<String, Long> tests = new TreeMap<>();
 
@@ -56,7 +59,8 @@ final class TestClass {
   /** The longest time of a class's first test up to this class. It may start the application. */
   long coldTest;
 
-  TestClass(String name, Launch launch, String engine) {
+  TestClass(String name, Launch launch, String engine, int position) {
+    this.position = position;
     this.name = name;
     this.launch = launch;
     this.engine = engine;

@@ -1,9 +1,9 @@
 package dev.redflag.deep;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.deep.agent.TestLog;
-import dev.redflag.deep.agent.TestLog.Kind;
-import dev.redflag.deep.agent.TestPlan;
+import dev.redflag.repeat.record.TestLog;
+import dev.redflag.repeat.record.TestLog.Kind;
+import dev.redflag.repeat.record.TestPlan;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ final class TestOutcomes {
 
   private static @Nullable Miss missOf(Kind kind) {
     return switch (kind) {
-      case SERVER, HOST, PROCESS, FILE -> Miss.REFUSED;
+      case SERVER, HOST, PROCESS, FILE, NATIVE -> Miss.REFUSED;
       case STOPPED -> Miss.HUNG;
       case NOT_TWINNED -> Miss.NOT_TWINNED;
       case UNFINISHED -> Miss.UNFINISHED;

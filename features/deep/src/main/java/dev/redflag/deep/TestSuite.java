@@ -4,6 +4,8 @@ import dev.redflag.agent.options.Option;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The tests of one execution of a build's test runner, or of one command. */
 public interface TestSuite {
@@ -20,9 +22,14 @@ public interface TestSuite {
   /** Returns the directory from which the JVMs of the ordinary run read their options. */
   Path directory();
 
-  /** Returns the file that gets the output of the repetitions. */
-  default Path log() {
+  /** Returns the file that gets the output of the repetitions, or null for the console. */
+  default @Nullable Path log() {
     return directory().resolve("repetitions.log");
+  }
+
+  /** Names the place that has the output of the repetitions. */
+  default String output() {
+    return Objects.toString(log(), "the console");
   }
 
   /**
@@ -34,7 +41,7 @@ public interface TestSuite {
 
   /** Returns what to do if the tests need servers that had stopped, as a sentence. */
   default String adviceForServers() {
-    return "If they need a server that the build stops, start it before deep, and keep it running.";
+    return "If they need a server that the build stops, start it before the build, and keep it running.";
   }
 
   /** Returns a command that runs some tests, and that fails if it finds a bug or no test. */

@@ -62,6 +62,19 @@ record TimePlan(List<Batch> batches, long freshEnd, long spareEnd, long twinsEnd
     return batches.get(batch).lastStarts(now, freshEnd, spareEnd, twinsEnd, later);
   }
 
+  /** Returns the time for each search of a JVM that has this much for all of its tasks. */
+  static long searchMillis(List<ClassTask> tasks, long millis) {
+    long longest = tasks.stream().mapToLong(ClassTask::searchLimit).max().orElseThrow();
+    if (tasks.get(0).searches > 0) {
+      return longest;
+    }
+    long starts = tasks.stream().mapToLong(task -> task.millis - task.shortestSearch()).sum();
+    long each = (long) (SEARCH_PART * (millis - starts)) / tasks.size();
+    return Math.min(
+        longest,
+        Math.max(each, tasks.stream().mapToLong(ClassTask::shortestSearch).min().orElseThrow()));
+  }
+
   /**
    * Divides the last time among the searches that the clock has cut short. If it is too little for
    * all, the first ones get it.

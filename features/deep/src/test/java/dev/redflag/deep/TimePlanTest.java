@@ -17,7 +17,7 @@ class TimePlanTest {
 
   /** Adds a class with one test that covers something new in this step. */
   private ClassTask add(DeepStep step, String name, long millis) {
-    TestClass type = new TestClass(name, LAUNCH, "junit-jupiter");
+    TestClass type = new TestClass(name, LAUNCH, "junit-jupiter", 0);
     String test = name + "#a";
     type.tests.put(test, millis);
     type.marks.add(name.hashCode());

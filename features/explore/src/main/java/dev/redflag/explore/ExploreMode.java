@@ -152,7 +152,7 @@ public record ExploreMode(Options options, Map<Option, String> texts) implements
     ExplorationLog log = context.explorations();
     Explorer explorer = new Explorer(options.explore(), full.suppressions(), log::findings);
     return new ControlledJvm(
-        new Results(options, texts, log, context.printer(), context.guard(), full.suppressions()),
+        new Results(options, texts, log, context.printer(), full.suppressions()),
         explorer,
         project,
         replay,

@@ -8,7 +8,7 @@ import dev.redflag.explore.tests.ReplayedTests;
 import dev.redflag.explore.tests.WorkerTests;
 import dev.redflag.explore.worker.ControlledJvm;
 import dev.redflag.explore.worker.WorkerChannel;
-import dev.redflag.launch.TestLauncher;
+import dev.redflag.repeat.launch.TestLauncher;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

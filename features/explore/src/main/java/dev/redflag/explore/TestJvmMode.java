@@ -36,7 +36,6 @@ public record TestJvmMode(Options options, Map<Option, String> texts) implements
                           texts,
                           context.explorations(),
                           context.printer(),
-                          context.guard(),
                           full.suppressions()),
                       marks));
           return full.starter().start(context);

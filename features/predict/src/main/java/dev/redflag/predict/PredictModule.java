@@ -53,9 +53,7 @@ public final class PredictModule implements FeatureModule {
   private static boolean isOrdinaryRunOfDeep(FullRun run) {
     Options options = run.options();
     return options.deep() != null
-        && !options.twins().all()
-        && !options.twins().rows()
-        && !options.explore().all()
+        && !options.repetition()
         && !options.explore().program()
         && !options.explore().worker()
         && ScheduleAnalyses.steering() == null;

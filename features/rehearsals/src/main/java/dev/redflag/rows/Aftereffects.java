@@ -28,7 +28,6 @@ final class Aftereffects {
   private final Map<TestCase, String> affected = new WeakHashMap<>();
   private final List<Changed> changed = new ArrayList<>();
   private final Map<String, String> usedKeys = new HashMap<>();
-  private @Nullable String stoppedInitializer;
 
   /**
    * Notes what a rehearsal has left behind.
@@ -48,12 +47,6 @@ final class Aftereffects {
     }
     tables.forEach(
         table -> usedKeys.put(table, rehearsal + " has used up keys of the table " + table));
-  }
-
-  /** Notes that a class may be unusable for all later tests. */
-  synchronized void onStoppedInitializer(String method) {
-    stoppedInitializer =
-        "Redflag has refused an effect of a class initializer in the rehearsal of " + method;
   }
 
   /** Notes a call that a test is about to make. */
@@ -94,7 +87,6 @@ final class Aftereffects {
 
   /** Returns how an earlier rehearsal has changed what a test uses, as a clause, or null. */
   synchronized @Nullable String earlierCauseOf(TestCase test) {
-    String cause = affected.get(test);
-    return cause == null ? stoppedInitializer : cause;
+    return affected.get(test);
   }
 }

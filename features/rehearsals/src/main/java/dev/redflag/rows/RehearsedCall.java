@@ -1,10 +1,10 @@
 package dev.redflag.rows;
 
 import dev.redflag.agent.context.EntryMethod;
-import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.analysis.rows.RowPattern;
 import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.repeat.record.Effect;
 import dev.redflag.rows.call.ProgramState;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.jdbc.CallOutcome;

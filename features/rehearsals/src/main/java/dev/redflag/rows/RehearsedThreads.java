@@ -1,6 +1,5 @@
 package dev.redflag.rows;
 
-import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.jdbc.JdbcGate;
@@ -96,12 +95,6 @@ final class RehearsedThreads implements JdbcGate.Rehearsers, RaceScreen {
 
   private @Nullable Part partOf(@Nullable Work work) {
     return (work == null || !work.test().isTwin()) ? null : parts.get(work.test());
-  }
-
-  @Override
-  public @Nullable String openStore() {
-    Effect store = rounds.guard().openStore();
-    return store == null ? null : store.clause();
   }
 
   @Override

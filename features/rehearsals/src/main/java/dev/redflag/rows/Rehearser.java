@@ -1,7 +1,5 @@
 package dev.redflag.rows;
 
-import dev.redflag.agent.guard.Effect;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
@@ -12,7 +10,8 @@ import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Notice;
-import dev.redflag.rows.call.DatabaseReach;
+import dev.redflag.repeat.guard.Guard;
+import dev.redflag.repeat.guard.GuardModule;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.instrument.ServiceCallWeaver;
 import dev.redflag.rows.jdbc.Rehearsal;
@@ -26,12 +25,9 @@ import dev.redflag.runtime.work.RunningTests;
 import dev.redflag.twins.round.Rehearsing;
 import dev.redflag.twins.shared.CodeRoles;
 import dev.redflag.twins.shared.Hidden;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -195,9 +191,7 @@ final class Rehearser implements RowEvents, Rehearsing {
       return null;
     }
 
-    Effect open = setting.rounds().guard().openStore();
-    String obstacle =
-        open == null ? stacks.obstacle() : setting.rounds().guard().leaveOut(test.name(), open);
+    String obstacle = stacks.obstacle();
     obstacle = obstacle == null ? setting.gate().obstacle() : obstacle;
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
@@ -247,16 +241,12 @@ final class Rehearser implements RowEvents, Rehearsing {
     try {
       if (!hasDoneDamage) { // The test may have waited for the turn of such a rehearsal.
         hasRehearsed = true;
-        Guard.Repetition guarded =
-            Objects.requireNonNull(
-                Hidden.call(() -> setting.rounds().guard().begin(chosen.test.name(), false)));
-        RehearsedCall.Result result;
-        try {
-          result = new RehearsedCall(setting, chosen.call, chosen.test).run();
-        } finally {
-          Hidden.run(guarded::close);
-        }
-        Hidden.run(() -> record(chosen, result.after(guarded.refused()), guarded));
+        Guard guard = GuardModule.guard();
+        int refusals = guard == null ? 0 : Hidden.get(guard::countRefusals, 0);
+        RehearsedCall.Result result = new RehearsedCall(setting, chosen.call, chosen.test).run();
+        Hidden.run(
+            () ->
+                record(chosen, result.after(guard == null ? null : guard.refusalAfter(refusals))));
       }
     } catch (RuntimeException | Error e) {
       Faults.caught("the rehearsal of ", chosen.call.name(), e);
@@ -265,15 +255,9 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
   }
 
-  private void record(Chosen chosen, RehearsedCall.Result result, Guard.Repetition guarded) {
+  private void record(Chosen chosen, RehearsedCall.Result result) {
     String method = chosen.call.name();
-    Effect open = setting.rounds().guard().openStore();
-    if (open != null) {
-      setting.rounds().guard().leaveOut(chosen.test.name(), open);
-    }
-    if (guarded.hasStoppedInitializer()) {
-      aftereffects.onStoppedInitializer(method);
-    }
+
     attempts.add(method, chosen.site, chosen.call.variant(), result.extent());
     aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
     switch (result.extent()) {
@@ -347,31 +331,6 @@ final class Rehearser implements RowEvents, Rehearsing {
   }
 
   @Override
-  public boolean usesDatabase(Class<?> test) {
-    return (setting.gate().hasSeenConnection() && hasSpringContext(test))
-        || DatabaseReach.isInCodeOf(roles, test);
-  }
-
-  /** Returns true if Spring starts a context for a test, other than that of the web layer alone. */
-  private static boolean hasSpringContext(Class<?> test) {
-    Set<Class<?>> marks = new HashSet<>();
-    for (Class<?> type = test; type != null; type = type.getEnclosingClass()) {
-      addAnnotations(type, marks);
-    }
-    List<String> names = marks.stream().map(Class::getSimpleName).toList();
-    return (names.contains("BootstrapWith") || names.contains("ContextConfiguration"))
-        && !names.contains("WebMvcTest");
-  }
-
-  private static void addAnnotations(Class<?> type, Set<Class<?>> marks) {
-    for (Annotation annotation : type.getAnnotations()) {
-      if (marks.add(annotation.annotationType())) {
-        addAnnotations(annotation.annotationType(), marks);
-      }
-    }
-  }
-
-  @Override
   public Object handlerOf(Object handler, Object settings, @Nullable Object invocation) {
     return hasRehearsed ? setting.threads().handlerOf(handler, settings, invocation) : handler;
   }
@@ -399,6 +358,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     String message = log.addUnfinished(test, failure);
     Hidden.run(
         () -> {
+          tests.observer().onException(test, failure);
           tests
               .observer()
               .onOutcome(test, Outcome.FAILED_AFTER_REHEARSAL, Remark.reasonOf(failure));

@@ -1,7 +1,6 @@
 package dev.redflag.twins;
 
 import dev.redflag.agent.context.ClassRoles;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.options.Option;
@@ -51,7 +50,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
   private final NamePattern threadSafe;
   private final Instrumentation instrumentation;
   private final boolean scheduled;
-  private final Guard guard;
+
   private final TestFailures tests;
   private volatile @Nullable Parts parts;
   private volatile @Nullable TwinPass pass;
@@ -66,10 +65,9 @@ public final class TwinMode implements ClassFileTransformer, Feature {
       NamePattern threadSafe,
       Instrumentation instrumentation,
       boolean scheduled,
-      Guard guard,
       TestFailures tests) {
     this.tests = tests;
-    this.guard = guard;
+
     this.options = options;
     this.classes = classes;
     this.threadSafe = threadSafe;
@@ -119,7 +117,6 @@ public final class TwinMode implements ClassFileTransformer, Feature {
                 roles,
                 log,
                 () -> CodeOrigin.loadedClasses(instrumentation),
-                guard,
                 !scheduled && !Debugger.isPresent());
         TwinSelection selection =
             new TwinSelection(options.twins(), log, rounds, classes, this::instrument);

@@ -1,8 +1,6 @@
 package dev.redflag.twins;
 
 import dev.redflag.agent.context.ClassRoles;
-import dev.redflag.agent.guard.Effect;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.Reflective;
@@ -47,7 +45,7 @@ public final class TwinSelection {
   private final TwinOptions options;
   private final TwinLog log;
   private final Rounds rounds;
-  private final Guard guard;
+
   private final Runnable instrument;
   private final GlobalMocks globalMocks = new GlobalMocks();
   private final ClassValue<SwappedDoubles> swappedDoubles;
@@ -59,7 +57,7 @@ public final class TwinSelection {
   /** Creates the selection, given what instruments the project before the first twins. */
   public TwinSelection(
       TwinOptions options, TwinLog log, Rounds rounds, ClassRoles classes, Runnable instrument) {
-    this.guard = rounds.guard();
+
     this.swappedDoubles = SwappedDoubles.byClass(classes);
     this.options = options;
     this.log = log;
@@ -84,9 +82,7 @@ public final class TwinSelection {
                   whyOnce(type, method, second.test(), mark) != null
                       || (mark.isEmpty() && hasObstacle.getAsBoolean()),
               true);
-      if (runsOnce || mark.equals(TWINS)) {
-        Hidden.run(() -> guard.onOrdinaryRun(second.test(), mark.equals(TWINS)));
-      }
+
       rounds.prepare(runsOnce ? null : second);
       return !runsOnce;
     }
@@ -103,9 +99,7 @@ public final class TwinSelection {
       Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
     Mode mode = Hidden.get(() -> modeOf(type, method, name, obstacle), Mode.ONCE);
     decided.set(mode);
-    if (mode != Mode.LENIENT) {
-      Hidden.run(() -> guard.onOrdinaryRun(name, mode == Mode.STRICT));
-    }
+
     if (mode == Mode.ONCE) {
       rounds.cancel();
     } else {
@@ -145,14 +139,8 @@ public final class TwinSelection {
   /** Returns why a test runs once even if it is marked, as a clause, or else null. */
   private @Nullable String whyOnce(
       Class<?> type, @Nullable Method method, String name, String mark) {
-    Rehearsing rehearsing = rounds.rehearsing();
     if (isExcluded(type, name, mark)) {
       return "it is excluded";
-    } else if (mark.isEmpty()
-        && rehearsing != null
-        && rehearsing.turnOf(name) != Turn.TWINS
-        && rehearsing.usesDatabase(type)) {
-      return "it uses a database, and is rehearsed instead";
     } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
       return "a static or constructor mock was opened before its set-up, and applies in one thread only";
     } else if (ThreadMocks.areUnreadable()) {
@@ -160,10 +148,7 @@ public final class TwinSelection {
     } else if (globalMocks.get(type)) {
       return "its class uses the global mocks of MockK, PowerMock or JMockit";
     }
-    Effect effect = mark.equals(TWINS) ? null : guard.obstacleTo(name);
-    if (effect != null) {
-      return guard.leaveOut(name, effect);
-    }
+
     SwappedDoubles.Swaps swaps =
         swappedDoubles.get(type).of(method == null ? null : method.getName());
     // The assertions of a marked test count, and the guard does not stop its real calls.

@@ -3,10 +3,7 @@ package dev.redflag.twins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.agent.context.ClassRoles;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.agent.options.OptionException;
-import dev.redflag.agent.options.Options;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.analysis.finding.Remark;
@@ -15,9 +12,7 @@ import dev.redflag.twins.TwinSelection.Mode;
 import dev.redflag.twins.round.Rounds;
 import dev.redflag.twins.round.TwinLog;
 import dev.redflag.twins.shared.CodeRoles;
-import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TwinSelectionTest {
@@ -39,9 +34,18 @@ class TwinSelectionTest {
 
   private TwinSelection selection(boolean all, String... notTwinned) {
     Rounds rounds =
-        new Rounds(new CodeRoles(NamePattern.of("")), log, () -> new Class<?>[0], guard(), false);
+        new Rounds(new CodeRoles(NamePattern.of("")), log, () -> new Class<?>[0], false);
     return new TwinSelection(
-        new TwinOptions(all, "", List.of(notTwinned), List.of(), false, List.of(), List.of()),
+        new TwinOptions(
+            all,
+            "",
+            List.of(notTwinned),
+            List.of(),
+            false,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of()),
         log,
         rounds,
         new ClassRoles(BuildLayout.UNKNOWN),
@@ -87,13 +91,5 @@ class TwinSelectionTest {
             "it is excluded",
             "it is isolated",
             "it swaps a mock or a fake into shared state at TwinSelectionTest.java");
-  }
-
-  private static Guard guard() {
-    try {
-      return new Guard(Options.of(Map.of()));
-    } catch (IOException | OptionException e) {
-      throw new AssertionError(e);
-    }
   }
 }

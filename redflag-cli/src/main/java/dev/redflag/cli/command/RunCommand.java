@@ -61,7 +61,9 @@ final class RunCommand implements Callable<Integer> {
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new RunCommand());
     RunHelp.addOptions(line, Frontend.RUN);
-    line.getCommandSpec().addOption(option(Option.REPEAT).toBuilder().hidden(true).build());
+    for (Option ofRepeat : List.of(Option.REPEAT, Option.RESTORED_PATHS)) {
+      line.getCommandSpec().addOption(option(ofRepeat).toBuilder().hidden(true).build());
+    }
     RunHelp.addDetectors(line);
     return line.setStopAtPositional(true);
   }

@@ -29,6 +29,7 @@ record CommandSuite(Path directory, Path log, Map<Option, String> given, List<St
           Option.DISABLED_TESTS,
           Option.ALLOWED_HOSTS,
           Option.ALLOWED_PATHS,
+          Option.ALLOWED_NATIVE,
           Option.DETECTOR,
           Option.PREDICT,
           Option.SUPPRESSIONS,

@@ -1,21 +1,19 @@
 package dev.redflag.cli.launch;
 
-import dev.redflag.agent.guard.BuildRecord;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.AgentFlag;
-import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ClassArchiveFlags;
-import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
+import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
-import dev.redflag.analysis.file.OpenPorts;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.cli.status.CommandException;
 import dev.redflag.cli.status.ExitStatus;
+import dev.redflag.deep.SelectedRun;
+import dev.redflag.deep.SelectedSteps;
 import dev.redflag.report.Version;
 import dev.redflag.report.session.InterimReports;
 import dev.redflag.report.session.SessionFolder;
@@ -24,14 +22,12 @@ import dev.redflag.report.text.Colors;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.UseReport;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /** One run of a command under Redflag, from its options to its exit status. */
 public final class Launch {
@@ -81,33 +77,42 @@ public final class Launch {
       System.err.println(
           "Redflag: option 'source-root' had no effect, because only the option report uses it.");
     }
-    try (SessionFolder session = session(options.texts())) {
-      Process process;
-      try (InterimReports interim = new InterimReports(() -> writeInterim(options, session))) {
-        if (Guard.isNeededBy(options.options())) {
-          BuildRecord.start(session.path(), OpenPorts.now());
-        }
-        prepareExploration(options, session);
-        interim.watch(session.path());
-        process = ended(agent, session);
-      }
-      Trial trial = trial(process, session);
-      observer.ended(trial);
-      return finish(options, trial, process.pid(), mustCheck);
+    try {
+      return run(agent, options, SelectedSteps.of(options.texts(), 0), observer, mustCheck);
+    } catch (OptionException e) {
+      throw CommandException.usage(e.getMessage());
     }
   }
 
-  /** Lets the JVMs share a total time, and replaces the reports of an earlier exploration. */
-  private void prepareExploration(LaunchOptions launch, SessionFolder session) throws IOException {
-    ExploreOptions explore = launch.options().explore();
-    if (explore.totalMillis() > 0) {
-      byte[] name = (Path.of("").toAbsolutePath() + " " + command).getBytes(StandardCharsets.UTF_8);
-      BuildLayout.Build build =
-          new BuildLayout.Build(session.path(), UUID.nameUUIDFromBytes(name).toString());
-      new BuildLayout(List.of(), null, build).writeTo(session.path());
-    }
-    if (explore.all()) {
-      writeInterim(launch, session);
+  /** Runs the command, and then the steps that repeat its tests, if there are any. */
+  private int run(
+      Path agent, LaunchOptions options, SelectedSteps steps, Observer observer, boolean mustCheck)
+      throws CommandException, IOException, InterruptedException, OptionException {
+    try (SessionFolder session = session(steps == null ? options.texts() : steps.ordinary());
+        SelectedRun selected =
+            steps == null
+                ? null
+                : new SelectedRun(
+                    steps,
+                    session.path(),
+                    false,
+                    System.err::println,
+                    options.suppressions()::applyTo)) {
+      Process process;
+      Trial trial;
+      try (InterimReports interim = new InterimReports(() -> writeInterim(options, session))) {
+        if (selected != null) {
+          writeInterim(options, session); // It replaces the reports of an earlier run.
+        }
+        interim.watch(session.path());
+        process = ended(agent, session, selected == null ? () -> {} : selected::stop);
+        trial = trial(process, session);
+        if (selected != null) {
+          selected.execute(0, 0);
+        }
+      }
+      observer.ended(trial);
+      return finish(options, trial, session.path(), process.pid(), mustCheck);
     }
   }
 
@@ -123,7 +128,9 @@ public final class Launch {
     try {
       Tool tool =
           new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version"));
-      Run run = session.outcome().suppressing(launch.suppressions()).merged(tool);
+      Run run =
+          SelectedRun.addTo(
+              session.outcome().suppressing(launch.suppressions()).merged(tool), session.path());
       ReportFiles.write(InterimReports.unfinished(run), options, 0);
     } catch (IOException e) {
       // A JVM is replacing its files. The final report reads them again.
@@ -146,13 +153,13 @@ public final class Launch {
   }
 
   /** Runs the command to its end. */
-  private Process ended(Path agent, SessionFolder session)
+  private Process ended(Path agent, SessionFolder session, Runnable onSignal)
       throws CommandException, IOException, InterruptedException {
     List<Process> jobs = new ArrayList<>();
     for (int left = Integer.parseInt(given.getOrDefault(Option.JOBS, "1")); left > 0; left--) {
       jobs.add(start(agent, session));
     }
-    Signals.forwardTo(jobs.toArray(new Process[0]));
+    Signals.forwardTo(onSignal, jobs.toArray(new Process[0]));
     Process decisive = jobs.get(0);
     for (Process job : jobs) {
       decisive = job.waitFor() == 0 ? decisive : job;
@@ -232,7 +239,7 @@ public final class Launch {
     Path agent = AgentJar.find();
     try (SessionFolder session = session(LaunchOptions.of(given).texts())) {
       session.wantCosts();
-      Process process = ended(agent, session);
+      Process process = ended(agent, session, () -> {});
       return new Attempt(trial(process, session), Costs.read(session.costs()));
     }
   }
@@ -264,8 +271,8 @@ public final class Launch {
     }
   }
 
-  private int finish(LaunchOptions launch, Trial trial, long pid, boolean mustCheck)
-      throws CommandException {
+  private int finish(LaunchOptions launch, Trial trial, Path session, long pid, boolean mustCheck)
+      throws CommandException, IOException {
     Options options = launch.options();
     Outcome outcome = trial.outcome().suppressing(launch.suppressions());
     Run run =
@@ -273,6 +280,8 @@ public final class Launch {
             new Tool(Version.text(), options.detector(), System.getProperty("java.vm.version")));
     if (outcome.attached() == 0) {
       run = run.withNotice(Notice.Kind.NOTHING_CHECKED, whyNoJvm(trial) + ".");
+    } else {
+      run = SelectedRun.addTo(run, session);
     }
     if (trial.buildTool() && trial.status() != 0 && outcome.attached() > 0) {
       run =

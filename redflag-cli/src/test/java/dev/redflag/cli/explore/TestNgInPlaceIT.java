@@ -9,6 +9,7 @@ import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,24 +34,34 @@ class TestNgInPlaceIT {
     Outcome explored =
         run(user, jars, "--explore", "--in-place", "--seed=1", "--not-explored=*#excluded");
 
+    // The ordinary run comes first. In the repetition, no finding fails a test.
     assertThat(eventsOf(explored))
         .as(explored.stderr())
         .filteredOn(event -> !event.startsWith("dependent"))
         .containsExactlyElementsOf(
             Stream.of(
                     "correct passes",
-                    "losesAnUpdate fails",
+                    "losesAnUpdate passes",
                     "races fails",
                     "skips skips",
                     "broken fails",
                     "excluded passes",
+                    "throwsAsExpected passes",
+                    "correct passes",
+                    "losesAnUpdate passes",
+                    "races passes",
+                    "skips skips",
+                    "broken skips",
+                    "excluded passes",
                     "throwsAsExpected passes")
                 .flatMap(end -> Stream.of(end.replaceFirst(" .*", " starts"), end))
                 .toList());
+    assertThat(explored.status()).isEqualTo(66);
     assertThat(explored.stdout())
-        .contains("dependent skips", "Total tests run: 8", "Failures: 3, Skips: 2")
+        .contains("Total tests run: 8", "Failures: 2, Skips: 1")
         .doesNotContainPattern("INVOCATIONS (?!1\\R)");
-    assertThat(explored.stderr()).doesNotContain("run only once", "without a finding");
+    assertThat(explored.stderr())
+        .doesNotContain("run only once", "#losesAnUpdate failed without a finding");
     assertThat(user.tests())
         .filteredOn(test -> test.schedules() > 1 && test.isExplored())
         .extracting(ExploredTest::test)
@@ -59,6 +70,7 @@ class TestNgInPlaceIT {
     Failure failure = user.run().openFailures().get(0);
     assertThat(failure.test()).isEqualTo("OnePortTest#losesAnUpdate");
 
+    Files.createFile(directory.resolve("replaying"));
     Outcome replayed = run(user, jars, "--replay=" + failure.schedule());
 
     assertThat(eventsOf(replayed)).containsOnlyOnce("losesAnUpdate fails");
@@ -67,13 +79,17 @@ class TestNgInPlaceIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"testng6", "testng7"})
-  void aWorkerThatCannotSetUpAClassSuggestsTheOption(String version) throws IOException {
+  void aClassThatNoWorkerCanSetUpIsExploredInPlaceWithoutTheOption(String version)
+      throws IOException {
     String jars = FrameworkJars.of(version);
     Exploring user = userWith(jars);
 
-    assertThat(run(user, jars, "--explore").stderr())
-        .contains("a worker JVM cannot set up OnePortTest", "add --in-place")
-        .doesNotContain("#open failed");
+    assertThat(run(user, jars, "--explore", "--seed=1").stderr())
+        .contains("SUSPECTED FAILURE", "No new JVM has confirmed")
+        .doesNotContain("#open failed", "was not explored");
+    assertThat(user.run().failures())
+        .extracting(Failure::test)
+        .containsExactly("OnePortTest#losesAnUpdate");
   }
 
   private Exploring userWith(String jars) throws IOException {

@@ -179,7 +179,7 @@ class WorkerContextIT {
     Outcome outcome = user().test("--explore --seed 1", "LeftOut$FailsOrdinarily");
     assertThat(outcome.stdout()).contains("flaky() FAILED");
     assertThat(outcome.stderr())
-        .contains("#flaky failed in its ordinary run, and is flaky", "other schedules pass")
+        .contains("#flaky failed when it was repeated, and is flaky", "other schedules pass")
         .doesNotContain("DisabledUnderRedflag");
     assertThat(user().run().failures()).singleElement().matches(Failure::replayable);
   }
@@ -246,10 +246,12 @@ class WorkerContextIT {
                 .stdout())
         .contains(
             "a_correct() SUCCESSFUL",
-            "b_racy() FAILED",
             "c_sequential() SUCCESSFUL",
             "d_skips() ABORTED",
             "e_unrepeatable() SUCCESSFUL");
+    assertThat(user().run().openFailures())
+        .extracting(Failure::test)
+        .containsExactly("LeftOut$OnlyOnce#b_racy");
     assertThat(
             assertStatus(
                     66,
@@ -263,14 +265,12 @@ class WorkerContextIT {
   void classesWithACachedApplicationShareAWorker() throws IOException {
     String names =
         "First Racy TornDown Next Disturbed Plain".replaceAll("\\w+", "Applications\\$$0");
-    Outcome outcome = assertStatus(1, WITH_LOG + "--explore --schedules 5", names);
-    assertThat(
-            outcome
-                .stdout()
-                .lines()
-                .filter(line -> line.startsWith("RESULT"))
-                .map(line -> line.endsWith("FAILED")))
-        .containsExactly(false, true, false, false, false, false);
+    Outcome outcome = assertStatus(66, WITH_LOG + "--explore --schedules 5", names);
+
+    assertThat(outcome.stdout()).doesNotContain("FAILED");
+    assertThat(user().run().findings())
+        .flatExtracting(finding -> finding.context().tests())
+        .containsOnly("Applications$Racy#runs");
     assertThat(user().tests()).hasSize(6).allMatch(ExploredTest::isExplored);
     assertThat(Files.readAllLines(directory.resolve("events.log")))
         .filteredOn(line -> !line.equals("listener"))

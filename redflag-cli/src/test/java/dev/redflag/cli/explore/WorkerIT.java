@@ -140,8 +140,10 @@ class WorkerIT {
     }
     Exploring user = new Exploring(jdk, directory, newer);
     Outcome outcome = user.test("--explore --seed 1", "VirtualSuiteTest");
-    assertThat(outcome.stdout())
-        .contains("a_virtual() FAILED", "b_virtual() FAILED", "c_platformAndCorrect() SUCCESSFUL");
+    assertThat(user.run().failures())
+        .as(outcome.stderr())
+        .extracting(Failure::test)
+        .containsExactlyInAnyOrder("VirtualSuiteTest#a_virtual", "VirtualSuiteTest#b_virtual");
     // The ordinary run of such a test may lose its update too.
     assertThat(user.tests()).noneMatch(test -> "it uses no second thread".equals(test.reason()));
   }

@@ -176,7 +176,7 @@ class RowsIT {
   @Tag("gate")
   void aKilledJvmLeavesNoRehearsedRow() throws IOException {
     String url = "-Durl=jdbc:h2:./office;WRITE_DELAY=0 ";
-    assertStatus(run("--rows --allowed-paths=.", url + JUPITER + "Dying"), 9);
+    assertStatus(run("--rows --allowed-paths=.", url + JUPITER + "Dying"), 70);
     assertStatus(run("--quiet", url + JUPITER + "AfterDeath"), 0);
   }
 
@@ -232,8 +232,7 @@ class RowsIT {
     Outcome outcome = run("--rows", DEPOT + "Failing");
 
     assertStatus(outcome, 1);
-    assertThat(outcome.stdout())
-        .contains("1 tests successful", "1 tests aborted", "1 tests failed");
+    assertThat(outcome.stdout()).contains("2 tests successful", "1 tests failed");
     assertThat(outcome.stderr())
         .contains(
             "#bCountsRehearsedCalls has failed",

@@ -168,7 +168,8 @@ class TwinDecisionsIT {
 
     assertThat(result.status()).isZero();
     assertThat(result.stderr())
-        .hasLineCount(3)
+        .startsWith("Redflag: twins: 0 of 4 tests.")
+        .hasLineCount(4)
         .contains(
             "1 of 4 tests ran as twins",
             "only static state was checked",

@@ -22,14 +22,13 @@ class TwinFrameworksIT {
 
   @ParameterizedTest
   @CsvSource({
-    "junit3, junit.textui.TestRunner Junit3Test, 3, OK (3 tests)",
     "junit6, org.junit.runner.JUnitCore Junit3Test, 3, OK (3 tests)",
     "junit4-oldest, org.junit.runner.JUnitCore Junit3Test, 3, OK (3 tests)",
     "junit4-oldest, org.junit.runner.JUnitCore PlainJunit4Test, 4, OK (4 tests)",
     "junit4-old, org.junit.runner.JUnitCore Junit4Test, 4, OK (4 tests)",
-    "junit6, org.junit.platform.console.ConsoleLauncher execute -c Junit4Test, 4, 1 tests aborted",
-    "testng6, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 1'",
-    "testng7, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 1'"
+    "junit6, org.junit.platform.console.ConsoleLauncher execute -c Junit4Test, 4, 4 tests successful",
+    "testng6, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 0'",
+    "testng7, org.testng.TestNG -usedefaultlisteners false -testclass TestNgTest, 4, 'Failures: 0, Skips: 0'"
   })
   void runsTwins(String framework, String command, int tests, String summary) throws IOException {
     Result result = new SampleShop(directory).run("--twins", framework, command);
@@ -52,6 +51,16 @@ class TwinFrameworksIT {
           .filteredOn(line -> line.endsWith("tear-down in " + twin))
           .hasSize(tests);
     }
+  }
+
+  @Test
+  void aRunnerOfJunit3ShowsNoTestAndSoDoesNotPass() throws IOException {
+    Result result =
+        new SampleShop(directory).run("--twins", "junit3", "junit.textui.TestRunner Junit3Test");
+
+    assertThat(result.stdout()).contains("OK (3 tests)");
+    assertThat(result.stderr()).contains("no test ran as twins");
+    assertThat(result.status()).isEqualTo(69);
   }
 
   @ParameterizedTest

@@ -91,11 +91,12 @@ class TwinsIT {
             "IsolatedTest#visits",
             "ThrowingTest#first",
             "ThrowingTest#second");
-    assertThat(result.stdout()).contains("2 tests aborted", "expected: <twin 2> but was: <twin 1>");
+    assertThat(result.twins().unfinished())
+        .extracting(Remark::reason)
+        .anyMatch(reason -> reason.contains("expected: <twin 2> but was: <twin 1>"));
     assertThat(result.stderr())
         .contains(
             "6 of 12 tests ran as twins",
-            "does not replace the ordinary run",
             "on Shop$Settings.strict, because the test changes it as a setting",
             "on Shop$Parser.position, because no static field of main code");
   }
@@ -111,9 +112,7 @@ class TwinsIT {
             "asserts() [X]",
             "passes() [OK]",
             "unmarked() [OK]");
-    assertThat(result.stderr())
-        .contains("3 of 3 marked tests ran as twins")
-        .doesNotContain("does not replace");
+    assertThat(result.stderr()).contains("3 of 3 marked tests ran as twins");
   }
 
   @Tag("full")
@@ -133,11 +132,10 @@ class TwinsIT {
     Result result = run("--twins", "BlockingTest FixedPortTest OwnThreadsTest");
 
     assertThat(result.twins().unfinished()).hasSize(2);
-    assertThat(result.stdout())
+    assertThat(result.twins().unfinished().toString())
         .contains(
-            "twin 1 is blocked at BlockingTest.block",
-            "twin 2 is blocked at BlockingTest.block",
-            "0 tests failed");
+            "twin 1 is blocked at BlockingTest.block", "twin 2 is blocked at BlockingTest.block");
+    assertThat(result.stdout()).contains("0 tests failed");
     assertThat(result.problems())
         .containsExactlyInAnyOrder("Shop$Visits.count", "Shop$Parser.DEFAULT", "Shop$Basket.items");
   }

@@ -150,7 +150,7 @@ class CombinationsIT {
     List<String> options = new ArrayList<>(List.of("json=" + json, "quiet", "cacheDir=" + cache));
     for (Feature feature : features) {
       switch (feature) {
-        case TWINS -> options.add("twins");
+        case TWINS -> options.addAll(List.of("twins", "repetition"));
         // With this option, a JVM has the scheduling points even if it explores no test.
         case EXPLORATION -> options.add("in-place");
         case STALE_READS -> options.addAll(List.of("in-place", "weak-memory"));

@@ -37,6 +37,6 @@ public final class MainJar {
     if (jar != null) {
       outputs.add(new BuildLayout.Output(jar, null, false));
     }
-    return new BuildLayout(outputs, layout.shared(), layout.build());
+    return new BuildLayout(outputs, layout.shared());
   }
 }

@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.AttachMark;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.agent.lifecycle.Guarded;
@@ -100,10 +99,7 @@ public final class AgentRun {
               journal,
               tests,
               afterFinding(options, report));
-      Guard guard = new Guard(options);
-      if (guard.isWatching()) {
-        tests.observe(guard);
-      }
+
       RunContext context =
           new RunContext(
               hidden,
@@ -112,7 +108,6 @@ public final class AgentRun {
               report.explorations(),
               report.rehearsals(),
               printer,
-              guard,
               new Contributions());
       BackgroundReports background = inBackground ? startBackground(printer, session) : null;
       Races.sink(background == null ? printer : background);
@@ -122,7 +117,7 @@ public final class AgentRun {
       JvmHooks hooks = JvmHooks.register(instrumentation);
       Runnable finish = mode.starter().start(context);
       hooks.ensureApplied();
-      guard.start(instrumentation);
+
       JvmEnd.register(
           new Guarded(
               () -> {

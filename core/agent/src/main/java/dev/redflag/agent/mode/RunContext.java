@@ -1,6 +1,5 @@
 package dev.redflag.agent.mode;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.output.ExplorationLog;
 import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.output.RehearsalLog;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.NullMarked;
  * @param explorations collects the results of schedule exploration
  * @param rehearsals collects the results of the option rows
  * @param printer reports the findings
- * @param guard refuses the effects of repetitions
  * @param contributions what is added to a fully instrumented run
  */
 @NullMarked
@@ -29,5 +27,4 @@ public record RunContext(
     ExplorationLog explorations,
     RehearsalLog rehearsals,
     FindingPrinter printer,
-    Guard guard,
     Contributions contributions) {}

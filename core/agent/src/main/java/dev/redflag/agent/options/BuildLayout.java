@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outputs the directories and jars that the build's modules produce; they need not exist
  * @param shared a directory that all test JVMs of the build share, or null if there is none
- * @param build the build, if its JVMs share a total time for exploration
  */
 @NullMarked
-public record BuildLayout(List<Output> outputs, @Nullable Path shared, @Nullable Build build) {
+public record BuildLayout(List<Output> outputs, @Nullable Path shared) {
   /** The layout of a JVM that no build plugin started. */
   public static final BuildLayout UNKNOWN = new BuildLayout(List.of(), null);
 
@@ -33,24 +32,6 @@ public record BuildLayout(List<Output> outputs, @Nullable Path shared, @Nullable
    * @param test whether it holds test code
    */
   public record Output(Path path, @Nullable String module, boolean test) {}
-
-  /**
-   * A whole build, with all its modules.
-   *
-   * @param directory a directory that is empty when the build starts
-   * @param name the same for successive builds of the same tests
-   */
-  public record Build(Path directory, String name) {
-    /** Returns the file in which the JVMs keep account of the total time. */
-    public Path ledger() {
-      return directory.resolve("total.json");
-    }
-  }
-
-  /** Creates a layout whose JVMs share no total time. */
-  public BuildLayout(List<Output> outputs, @Nullable Path shared) {
-    this(outputs, shared, null);
-  }
 
   public BuildLayout {
     outputs = List.copyOf(outputs);
@@ -70,10 +51,7 @@ public record BuildLayout(List<Output> outputs, @Nullable Path shared, @Nullable
     if (shared != null) {
       properties.setProperty(SHARED, shared.toAbsolutePath().toString());
     }
-    if (build != null) {
-      properties.setProperty("build.directory", build.directory().toAbsolutePath().toString());
-      properties.setProperty("build.name", build.name());
-    }
+
     try (Writer out = Files.newBufferedWriter(directory.resolve(FILE))) {
       properties.store(out, null);
     }
@@ -100,10 +78,7 @@ public record BuildLayout(List<Output> outputs, @Nullable Path shared, @Nullable
               Boolean.parseBoolean(properties.getProperty(i + ".test"))));
     }
     String shared = properties.getProperty(SHARED);
-    String name = properties.getProperty("build.name");
-    return new BuildLayout(
-        outputs,
-        shared == null ? directory : Path.of(shared),
-        name == null ? null : new Build(Path.of(properties.getProperty("build.directory")), name));
+
+    return new BuildLayout(outputs, shared == null ? directory : Path.of(shared));
   }
 }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param supported whether the detector and the mode allow exploration
  * @param schedules the number of schedules, or 0 for the default
  * @param millis the time budget of a program or of one test, or 0 for the default
- * @param deep whether this JVM belongs to a deep run
+ * @param repetition whether this JVM repeats the tests of an ordinary run
  * @param seed the seed of the search, or null for a random one
  * @param jobs the number of JVMs that share the schedules of a program
  * @param replay the file of the only schedule to run
  * @param directory where schedule files are written
  * @param failsTests whether a failed schedule fails its test
- * @param totalMillis the time for all exploration of a run or a build, or 0 for no limit
+ * @param totalMillis the time for all exploration of this JVM, or 0 for no limit
  * @param notExplored the patterns of the tests that only run
  * @param notRepeated the patterns of the tests that no mode repeats
  * @param showsProgress whether a test JVM prints its progress and its failures at once
@@ -36,7 +36,7 @@ public record ExploreOptions(
     boolean all,
     boolean program,
     boolean worker,
-    boolean deep,
+    boolean repetition,
     boolean inPlace,
     boolean weakMemory,
     boolean supported,
@@ -61,7 +61,7 @@ public record ExploreOptions(
         values.isOn(Option.EXPLORE) && replay == null,
         values.isOn(Option.EXPLORE_MAIN),
         values.isOn(Option.WORKER),
-        values.has(Option.DEEP),
+        values.isOn(Option.REPETITION),
         values.isOn(Option.IN_PLACE) && replay == null,
         values.isOn(Option.WEAK_MEMORY),
         values.isIn(Mode.EXACT),
@@ -78,6 +78,11 @@ public record ExploreOptions(
         values.patterns(Option.NOT_REPEATED),
         !values.isOn(Option.QUIET) || values.isOn(Option.PROGRESS),
         cache);
+  }
+
+  /** Returns true if tests are explored although they have no annotation. */
+  public boolean suite() {
+    return all && repetition;
   }
 
   /** Returns true if a pattern leaves this class or test out of exploration. */

@@ -76,7 +76,7 @@ public enum Option {
               Group.REPETITION,
               ValueType.CLASSES,
               "More hosts whose contents a repeated test may change, each as HOST or HOST:PORT, with * and ? in the host.")
-          .defaultText("the servers on loopback that the build starts")
+          .defaultText("the servers and containers that the test JVM starts")
           .alsoIn(Frontend.EXPLORE)
           .everydayIn(Frontend.DEEP)),
   ALLOWED_PATHS(
@@ -84,14 +84,21 @@ public enum Option {
               Group.REPETITION,
               ValueType.ANY_PATHS,
               "More files and directories that a repeated test may change, such as an embedded database.")
-          .defaultText("what the build creates, and its own and the temporary directories")
+          .defaultText("what the tests create, and the build's directory")
           .alsoIn(Frontend.EXPLORE)
           .everydayIn(Frontend.DEEP)),
+  ALLOWED_NATIVE(
+      OptionRow.of(
+              Group.REPETITION,
+              ValueType.CLASSES,
+              "More classes or packages whose native code a repeated test may run, with * and ?.")
+          .defaultText("the libraries whose effects are known")
+          .alsoIn(Frontend.EXPLORE)),
   TWINS(
       OptionRow.of(
               Group.TWINS,
               ValueType.FLAG,
-              "Run each test in two threads at once, and report the races on what main code shares. A test that fails without a finding is skipped.")
+              "After the ordinary run, run each test in two threads at once, and report the races on what main code shares.")
           .requires(Mode.ALL_EVENTS)
           .idleIn(Mode.REPLAY)),
   THREAD_SAFE(
@@ -112,14 +119,14 @@ public enum Option {
       OptionRow.of(
               Group.TWINS,
               ValueType.FLAG,
-              "Rehearse the tests' calls into services, and report the races on database rows. Rehearsed rows are rolled back.")
+              "After the ordinary run, rehearse the tests' calls into services, and report the races on database rows. Rehearsed rows are rolled back.")
           .requires(Mode.ALL_EVENTS)
           .idleIn(Mode.REPLAY)),
   EXPLORE(
       OptionRow.of(
               Group.EXPLORATION,
               ValueType.FLAG,
-              "Run each test that uses a second thread under many schedules.")
+              "After the ordinary run, run each test that uses a second thread under many schedules.")
           .requires(Mode.EXACT)),
   SCHEDULES(
       OptionRow.of(
@@ -163,7 +170,7 @@ public enum Option {
       OptionRow.of(
               Group.REPETITION,
               ValueType.duration(1),
-              "The time for everything that deep does after the ordinary run, or for all exploration of a run or build, over all its JVMs and modules.")
+              "The time for all repetitions of a run or build. It also limits the exploration of a program, and that of the tests with @Explore in each JVM.")
           .byDefault(Frontend.DEEP, "20m")
           .defaultText(
               "20m for deep, or with since 2m plus the application's starts; otherwise no limit")
@@ -539,11 +546,16 @@ public enum Option {
           ValueType.FLAG, "Print the progress of exploration, although the JVM is quiet.")),
   DEEP(
       OptionRow.internal(
-          ValueType.DIRECTORY, "Directory in which the JVMs log their tests for deep.")),
+          ValueType.DIRECTORY, "Directory in which the JVMs log their tests for a repetition.")),
+  REPETITION(
+      OptionRow.internal(ValueType.FLAG, "This JVM repeats tests, and refuses their effects.")),
   REPEAT(
+      OptionRow.internal(ValueType.TESTS, "The tests of a command that deep has printed. ")
+          .alsoIn(Frontend.PLUGIN)),
+  RESTORED_PATHS(
       OptionRow.internal(
-              ValueType.TESTS,
-              "The tests of a command that deep has printed. They run under its guard.")
+              ValueType.ANY_PATHS,
+              "The files that the tests of such a command have created before. They count as the build's.")
           .alsoIn(Frontend.PLUGIN)),
   JOBS(
       OptionRow.internal(ValueType.COUNT, "The number of JVMs that explore a program.")

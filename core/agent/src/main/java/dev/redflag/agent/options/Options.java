@@ -62,6 +62,19 @@ public record Options(
     return option.type().parseBoolean(option.key(), texts.getOrDefault(option, "false"));
   }
 
+  /** Refuses the options that repeat tests, unless this JVM is such a repetition. */
+  public void requireRepetitionForSteps() throws OptionException {
+    boolean exploresTests =
+        explore.all() && !explore.program() && !explore.worker() && launch() == null;
+    if (!repetition() && (twins.all() || twins.rows() || exploresTests)) {
+      Option step = twins.all() ? Option.TWINS : twins.rows() ? Option.ROWS : Option.EXPLORE;
+      throw new OptionException(
+          "option '"
+              + step.key()
+              + "' repeats tests after their ordinary run, so give it to redflag run or to a build plugin, and not to the agent");
+    }
+  }
+
   /** Of several outputs in one file, the last would replace what the others wrote. */
   private static void refuseOneFile(OptionValues values) throws OptionException {
     Map<Path, Option> files = new HashMap<>();
@@ -174,6 +187,10 @@ public record Options(
 
   public Path deep() {
     return parsed.path(Option.DEEP);
+  }
+
+  public boolean repetition() {
+    return parsed.isOn(Option.REPETITION);
   }
 
   public String repeat() {

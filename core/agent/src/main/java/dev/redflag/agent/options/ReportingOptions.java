@@ -65,6 +65,6 @@ public record ReportingOptions(
       }
     }
     outputs.addAll(ofBuild.outputs());
-    return new BuildLayout(outputs, ofBuild.shared(), ofBuild.build());
+    return new BuildLayout(outputs, ofBuild.shared());
   }
 }

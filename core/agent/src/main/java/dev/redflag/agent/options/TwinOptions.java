@@ -16,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
  * @param allowedHosts the patterns of the hosts that repetitions may use, each followed by its port
  *     if it has one
  * @param allowedPaths the files and directories that repetitions may change
+ * @param allowedNative the patterns of the classes whose native code repetitions may run
+ * @param restoredPaths the files that an earlier build has created, and that count as this build's
  */
 @NullMarked
 public record TwinOptions(
@@ -25,34 +27,34 @@ public record TwinOptions(
     List<String> notRepeated,
     boolean rows,
     List<String> allowedHosts,
-    List<Path> allowedPaths) {
-  static TwinOptions of(OptionValues values) throws OptionException {
+    List<Path> allowedPaths,
+    List<String> allowedNative,
+    List<Path> restoredPaths) {
+  static TwinOptions of(OptionValues values) {
     return new TwinOptions(
-        isOn(
-            Option.TWINS,
-            values,
-            "; to explore the twins of one test, annotate it with @Twins and @Explore"),
+        isOn(Option.TWINS, values),
         values.joinedPatterns(Option.THREAD_SAFE),
         values.patterns(Option.NOT_TWINNED),
         values.patterns(Option.NOT_REPEATED),
-        isOn(Option.ROWS, values, ""),
+        isOn(Option.ROWS, values),
         values.patterns(Option.ALLOWED_HOSTS),
-        values.list(Option.ALLOWED_PATHS, Path.class));
+        values.list(Option.ALLOWED_PATHS, Path.class),
+        values.patterns(Option.ALLOWED_NATIVE),
+        values.list(Option.RESTORED_PATHS, Path.class));
   }
 
   /** A JVM that runs schedules twins only the marked tests, because assertions count there. */
-  private static boolean isOn(Option option, OptionValues values, String hint)
-      throws OptionException {
-    boolean isOn = values.isOn(option) && !values.isOn(Option.WORKER) && !values.has(Option.REPLAY);
-    if (isOn && values.isOn(Option.EXPLORE)) {
-      throw new OptionException(
-          "options '" + option.key() + "' and 'explore' need separate runs" + hint);
-    }
-    return isOn;
+  private static boolean isOn(Option option, OptionValues values) {
+    return values.isOn(option) && !values.isOn(Option.WORKER) && !values.has(Option.REPLAY);
   }
 
   /** Returns true if a pattern says that this class or test runs once. */
   public boolean excludes(String name) {
     return TestPattern.anyMatches(notTwinned, name) || TestPattern.anyMatches(notRepeated, name);
+  }
+
+  /** Returns true if the user has named something of their own that repetitions may change. */
+  public boolean allowsUserData() {
+    return !allowedHosts.isEmpty() || !allowedPaths.isEmpty() || !allowedNative.isEmpty();
   }
 }

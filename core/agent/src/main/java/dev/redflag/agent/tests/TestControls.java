@@ -90,18 +90,10 @@ public final class TestControls {
     observer.onClass(name);
   }
 
-  /** Returns the message of the skip that replaces a test's failure, or null if it counts. */
-  public @Nullable String skipInPlaceOf(@Nullable String test, @Nullable Object thrown) {
-    String reason =
-        (test == null || thrown instanceof RaceFailure) ? null : observer.whyStopped(test);
-    return reason == null ? null : "Redflag does not repeat this test, because " + reason + ".";
-  }
-
   /** Returns true if Redflag has kept one of some tests from running in full. */
   @SuppressWarnings("ReferenceEquality")
   public boolean hasStoppedAny(Supplier<List<String>> tests) {
-    return observer != TestObserver.NONE
-        && tests.get().stream().anyMatch(test -> observer.whyStopped(test) != null);
+    return observer != TestObserver.NONE && tests.get().stream().anyMatch(observer::hasStopped);
   }
 
   public boolean isDisabled(Class<?> c, @Nullable Method method) {
@@ -126,7 +118,11 @@ public final class TestControls {
 
   /** Adds the hint for the first test that fails without a finding, and returns true if it did. */
   public boolean hint(@Nullable String test, @Nullable Object thrown) {
-    if (test != null && thrown instanceof Throwable failure && !(thrown instanceof RaceFailure)) {
+    if (test != null
+        && thrown instanceof Throwable failure
+        && !(thrown instanceof RaceFailure)
+        && !extension.isRepeating()) {
+      observer.onException(test, failure);
       observer.onFailure(test, failure);
     }
     if (test == null

@@ -10,7 +10,7 @@ public interface TestObserver {
 
   /** How a test is repeated if the options ask for both rehearsals and twins. */
   enum Turn {
-    /** It is rehearsed if it uses a database, and otherwise runs as twins. */
+    /** The JVM has only one of the two options. */
     EITHER,
     REHEARSALS,
     TWINS
@@ -43,6 +43,9 @@ public interface TestObserver {
   /** Reports that a test, a class or its set-up has failed by itself. */
   default void onFailure(String name, Throwable thrown) {}
 
+  /** Reports the exception of a test or a class, even if twins or rehearsals excuse it. */
+  default void onException(String name, Throwable thrown) {}
+
   /** Reports an outcome with its reason, which may be empty, before or after the test's end. */
   default void onOutcome(String test, Outcome outcome, String reason) {}
 
@@ -56,9 +59,9 @@ public interface TestObserver {
     return false;
   }
 
-  /** Returns why Redflag has kept a test from running in full, as a clause, or else null. */
-  default @Nullable String whyStopped(String test) {
-    return null;
+  /** Returns true if Redflag has kept a test from running in full. */
+  default boolean hasStopped(String test) {
+    return false;
   }
 
   /** Returns true if the ordinary run has not run the test or the set-up method with this id. */

@@ -30,6 +30,12 @@ record TestObservers(TestObserver first, TestObserver second) implements TestObs
   }
 
   @Override
+  public void onException(String name, Throwable thrown) {
+    first.onException(name, thrown);
+    second.onException(name, thrown);
+  }
+
+  @Override
   public void onOutcome(String test, Outcome outcome, String reason) {
     first.onOutcome(test, outcome, reason);
     second.onOutcome(test, outcome, reason);
@@ -46,9 +52,8 @@ record TestObservers(TestObserver first, TestObserver second) implements TestObs
   }
 
   @Override
-  public @Nullable String whyStopped(String test) {
-    String reason = first.whyStopped(test);
-    return reason == null ? second.whyStopped(test) : reason;
+  public boolean hasStopped(String test) {
+    return first.hasStopped(test) || second.hasStopped(test);
   }
 
   @Override

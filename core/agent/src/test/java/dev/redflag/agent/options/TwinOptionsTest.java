@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TwinOptionsTest {
   private static TwinOptions parse(String argument) throws OptionException {
@@ -23,7 +24,6 @@ class TwinOptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "twins,explore | separate runs",
         "twins,detector=datacollider | sees all events",
         "threadSafe=com/acme/Signer | takes class names"
       })
@@ -31,5 +31,15 @@ class TwinOptionsTest {
     assertThatThrownBy(() -> parse(argument))
         .isInstanceOf(OptionException.class)
         .hasMessageContaining(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"twins", "rows", "explore"})
+  void onlyARepetitionRunsAStep(String step) throws OptionException {
+    Options alone = Options.of(OptionReader.read(step, name -> null, name -> null));
+    assertThatThrownBy(alone::requireRepetitionForSteps)
+        .hasMessageContainingAll(step, "give it to redflag run");
+    Options.of(OptionReader.read(step + ",repetition", name -> null, name -> null))
+        .requireRepetitionForSteps();
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
  * point is at one. Classes lack their package, and a method is the start of a name and descriptor.
  */
 public enum InterceptionPoint {
+  PLATFORM_FILTERS(Kind.RESULT, "DefaultDiscoveryRequest getPostDiscoveryFilters("),
   PLATFORM_REGISTERED(Kind.LAST_ARGUMENT, "ExecutionListenerAdapter dynamicTestRegistered("),
   PLATFORM_STARTED(Kind.LAST_ARGUMENT, "ExecutionListenerAdapter executionStarted("),
   PLATFORM_FINISHED(Kind.LAST_ARGUMENT, "ExecutionListenerAdapter executionFinished("),

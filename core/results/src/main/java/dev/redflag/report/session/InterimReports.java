@@ -2,7 +2,10 @@ package dev.redflag.report.session;
 
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class InterimReports implements AutoCloseable {
   /** The file in a session's directory that grows with each request. */
-  static final String REQUESTS = "interim";
+  private static final String REQUESTS = "interim";
 
   private static final long POLL_MILLIS = 500;
   private static final int POLLS_PER_PERIOD = 30;
@@ -38,6 +41,19 @@ public final class InterimReports implements AutoCloseable {
   public static Run unfinished(Run run) {
     return run.withNotice(
         Notice.Kind.INCOMPLETE, "this report was written before the run had ended.");
+  }
+
+  /** Asks the owner of a session's directory to write its reports now. */
+  public static void request(Path session) {
+    try {
+      Files.write(
+          session.resolve(REQUESTS),
+          new byte[1],
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      // The session is over.
+    }
   }
 
   /** Watches the directory of one more session. */

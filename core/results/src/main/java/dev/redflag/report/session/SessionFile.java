@@ -126,15 +126,7 @@ public final class SessionFile {
 
   /** Asks the owner of the session to write its reports now; see {@link InterimReports}. */
   public void requestInterimReport() {
-    try {
-      Files.write(
-          folder.resolve(InterimReports.REQUESTS),
-          new byte[1],
-          StandardOpenOption.CREATE,
-          StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      // The session is over.
-    }
+    InterimReports.request(folder);
   }
 
   /** Records that the JVM is halted with an error, as Surefire halts one that has timed out. */

@@ -29,7 +29,7 @@ public final class TwinsText {
             + " of "
             + Plural.of(twins.tests(), twins.all() ? "test" : "marked test")
             + " ran as twins");
-    out.append(twins.all() ? ", which does not replace the ordinary run." : ".");
+    out.append('.');
     int unfinished = twins.unfinished().size();
     if (unfinished > 0) {
       out.append(" Skipped " + unfinished + " that threw or blocked, or ran too long.");

@@ -22,7 +22,7 @@ public final class OwnPackages {
           "dev.redflag.agent.",
           "dev.redflag.deep.",
           "dev.redflag.explore.",
-          "dev.redflag.launch.",
+          "dev.redflag.repeat.",
           "dev.redflag.predict.",
           "dev.redflag.production.",
           "dev.redflag.record.",

@@ -4,7 +4,13 @@ import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.FullRun;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
+import dev.redflag.agent.tests.TestTracker;
 import dev.redflag.deep.frameworks.TestOrigins;
+import dev.redflag.repeat.guard.Guard;
+import dev.redflag.repeat.guard.GuardModule;
+import dev.redflag.repeat.guard.Undo;
+import dev.redflag.repeat.record.TestLog;
+import dev.redflag.repeat.record.TestPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.instrument.Instrumentation;
@@ -26,20 +32,22 @@ final class DeepJvm {
   DeepJvm(FullRun run) {
     Options options = run.options();
     this.run = run;
-    this.log = new TestLog(options.deep());
+    Guard guard = GuardModule.guard();
+    this.log = guard == null ? new TestLog(null) : guard.log();
     try {
       this.plan =
-          options.deep() == null
-              ? TestPlan.ofCommand(options.repeat())
-              : TestPlan.readFrom(options.deep());
+          options.repetition()
+              ? TestPlan.readFrom(options.deep())
+              : options.repeat() == null ? null : TestPlan.ofCommand(options.repeat());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    this.watch = new TestWatch(log, plan, options.explore().worker());
+    boolean isRecorded =
+        options.deep() != null && !options.repetition() && !options.explore().worker();
+    this.watch = new TestWatch(log, plan, isRecorded, options.explore().worker());
     run.context().tests().observe(watch);
-    run.context().guard().listen(log::addEffect);
-    this.recorder =
-        (plan == null && !options.explore().worker()) ? new JvmRecorder(log, options) : null;
+
+    this.recorder = isRecorded ? new JvmRecorder(log, options) : null;
     if (recorder != null) {
       run.context().contributions().addAdapters(new TestOrigins(recorder));
     }
@@ -52,11 +60,20 @@ final class DeepJvm {
     Instrumentation instrumentation = run.instrumentation();
     Overlaps overlaps = new Overlaps();
     JvmHook.watchEntries(overlaps, watch.entered);
-    JvmHook.watchOutput(new EffectWatch(run, watch, log, plan));
+
     if (recorder != null) {
+      WritingMethods writers = new WritingMethods(run.roles());
+      JvmHook.watchStatements(
+          sql ->
+              TestTracker.unobserved(
+                  t -> {
+                    writers.callerOf(sql).ifPresent(watch::chargeWriter);
+                    return null;
+                  }));
       instrumentation.addTransformer(
           new MethodMarks(run.roles(), log, overlaps, recorder::onFrameworkLoad), true);
-    } else if (plan != null && !run.options().explore().worker()) {
+    }
+    if (plan != null && !run.options().explore().worker()) {
       startRepeating(plan);
     }
   }
@@ -68,7 +85,11 @@ final class DeepJvm {
     } else {
       AgentMain.install(
           new RepeatedTests(
-              launch, watch, run.context().tests(), run.options().explore().inPlace()));
+              launch,
+              watch,
+              run.context().tests(),
+              run.options().explore().inPlace(),
+              new Undo(run.options().deep())));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.redflag.deep.agent;
 import dev.redflag.agent.mode.FeatureModule;
 import dev.redflag.agent.mode.FullRun;
 import dev.redflag.agent.output.EndReport;
+import dev.redflag.repeat.guard.GuardModule;
 import org.jspecify.annotations.Nullable;
 
 /** Registers the part of {@code redflag deep} that runs in the test JVMs. */
@@ -16,7 +17,8 @@ public final class DeepModule implements FeatureModule {
 
   @Override
   public void join(FullRun run) {
-    if (run.options().deep() != null || run.options().repeat() != null) {
+    if ((run.options().deep() != null && GuardModule.guard() != null)
+        || run.options().repeat() != null) {
       jvm = new DeepJvm(run);
     }
   }

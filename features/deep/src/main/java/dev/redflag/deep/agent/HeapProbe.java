@@ -1,6 +1,6 @@
 package dev.redflag.deep.agent;
 
-import dev.redflag.launch.JvmArguments;
+import dev.redflag.repeat.launch.JvmArguments;
 import java.lang.ref.SoftReference;
 
 /**

@@ -5,6 +5,7 @@ import dev.redflag.agent.context.ClassRoles;
 import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.instrument.tests.TestFrameworkWeaver;
+import dev.redflag.repeat.record.TestLog;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.lang.instrument.ClassFileTransformer;

@@ -3,14 +3,18 @@ package dev.redflag.deep.agent;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestTracker;
-import dev.redflag.launch.TestLauncher;
+import dev.redflag.repeat.guard.Undo;
+import dev.redflag.repeat.launch.TestLauncher;
+import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.runtime.thread.Threads;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
 import java.util.Optional;
 
 /** The main program of a repetition: it runs the planned classes, and stops a test that hangs. */
-record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests, boolean isInPlace)
+record RepeatedTests(
+    TestPlan.Launch launch, TestWatch watch, TestFailures tests, boolean isInPlace, Undo undo)
     implements Runnable {
   private static final long POLL_MILLIS = 500;
 
@@ -68,9 +72,21 @@ record RepeatedTests(TestPlan.Launch launch, TestWatch watch, TestFailures tests
     main.interrupt();
     pause(TEAR_DOWN_MILLIS);
     tests.abandonRunningTests();
+    if (!parent.map(ProcessHandle::isAlive).orElse(true)) {
+      restoreFiles();
+    }
     Threads.current().inRuntime = false; // The agent writes its report before the program halts.
     Runtime.getRuntime().halt(0);
     return true;
+  }
+
+  /** Does the work of a launcher that was killed. */
+  private void restoreFiles() {
+    try {
+      undo.restore();
+    } catch (IOException e) {
+      reportFailure(e);
+    }
   }
 
   private boolean isStuck(TestWatchdog watchdog, Thread main) {

@@ -2,6 +2,7 @@ package dev.redflag.deep.agent;
 
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestObserver.Turn;
+import dev.redflag.repeat.record.TestPlan;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

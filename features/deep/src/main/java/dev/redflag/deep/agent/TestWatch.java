@@ -1,11 +1,13 @@
 package dev.redflag.deep.agent;
 
-import dev.redflag.agent.guard.Causes;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.TestExtension;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.repeat.guard.Causes;
+import dev.redflag.repeat.record.TestLog;
+import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.runtime.thread.Contacts;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.text.Throwables;
@@ -59,11 +61,11 @@ final class TestWatch implements TestObserver {
   private boolean hasStartedTest;
   private boolean isStopped;
 
-  TestWatch(TestLog log, @Nullable TestPlan plan, boolean isWorker) {
+  TestWatch(TestLog log, @Nullable TestPlan plan, boolean isRecorded, boolean isWorker) {
     this.log = log;
     this.plan = plan;
     this.isWorker = isWorker;
-    this.entered = new byte[plan == null ? MethodMarks.COUNT : 0];
+    this.entered = new byte[isRecorded ? MethodMarks.COUNT : 0];
     this.order =
         (plan == null || plan.launch() == null)
             ? new StepOrder(Map.of(), Set.of())
@@ -211,6 +213,9 @@ final class TestWatch implements TestObserver {
     if (isTest) {
       lastEnd = now();
       ended.add(key);
+      if (test.contacts.usedThread) {
+        log.add(TestLog.Kind.THREADED, key, Long.toString(now() - start.time));
+      }
       logEntries(key, test.contacts);
     }
   }

@@ -39,7 +39,7 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     UNSKIPPABLE,
     /** No launcher can run this test without others that the build may have excluded. */
     UNSELECTABLE,
-    /** Only its engine can run the test, so only rehearsals apply to it. */
+    /** Only its engine can run the test, so twins and exploration do not apply to it. */
     OTHER_ENGINE
   }
 
@@ -95,6 +95,9 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
 
   private volatile @Nullable TestNgSettings latest;
 
+  /** Whether the build filters tests by name. Kotest applies that to the tests that it creates. */
+  private volatile boolean hasFilter;
+
   public TestOrigins(Listener listener) {
     this.listener = listener;
   }
@@ -109,6 +112,7 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
       return null;
     }
     switch (event.point()) {
+      case PLATFORM_FILTERS -> TestTracker.unobserved(t -> noteFilters((List<?>) event.value()));
       case PLATFORM_REGISTERED ->
           TestTracker.unobserved(t -> dynamic.add(PlatformNode.idOf(event.value())));
       case PLATFORM_STARTED ->
@@ -123,6 +127,13 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
       default -> {}
     }
     return event.passed();
+  }
+
+  private boolean noteFilters(List<?> filters) {
+    if (filters.stream().anyMatch(each -> !each.getClass().getName().contains("TagFilter"))) {
+      hasFilter = true;
+    }
+    return true;
   }
 
   private boolean notePlatform(Object descriptor, Object adapter)
@@ -144,7 +155,8 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     if (!KNOWN_ENGINES.contains(PlatformNode.engineOf(descriptor))) {
       limits.add(Limit.OTHER_ENGINE);
       // No filter sees such a test, and the agent cannot skip the others that its engine creates.
-      if (known == null || (limits.contains(Limit.UNSKIPPABLE) && dynamic.contains(id))) {
+      if (known == null
+          || (hasFilter && limits.contains(Limit.UNSKIPPABLE) && dynamic.contains(id))) {
         limits.add(Limit.UNSELECTABLE);
       }
     }

@@ -6,7 +6,7 @@ import dev.redflag.agent.mode.frameworks.adapter.TestFeatures;
 import dev.redflag.explore.tests.ControlledTests;
 import dev.redflag.explore.tests.InPlaceTests;
 import dev.redflag.instrument.tests.InterceptionPoint;
-import dev.redflag.launch.PlatformLauncher;
+import dev.redflag.repeat.launch.PlatformLauncher;
 import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,6 @@ import dev.redflag.text.Plural;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows on the console that a build is exploring, and what it has found. It also keeps the
@@ -17,15 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class BuildProgress implements Supervisor {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(20);
-  private static final long CHARGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Consumer<String> console;
   private final LongSupplier clock;
   private long lastLine;
   private long deadline;
   private boolean limited;
-  private @Nullable LongSupplier sharedMillis;
-  private long lastCharge;
+
   private String test = "";
   private int tests;
   private long schedules;
@@ -48,12 +45,6 @@ final class BuildProgress implements Supervisor {
     limited = leftMillis > 0;
     runningSchedules = 0;
     deadline = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(leftMillis);
-  }
-
-  /** Sets who is asked, once per second, how much time the JVMs of the build have left. */
-  synchronized void follow(@Nullable LongSupplier leftMillis) {
-    sharedMillis = leftMillis;
-    lastCharge = clock.getAsLong();
   }
 
   /** Counts the exploration of a test, and prints its failures. */
@@ -85,11 +76,7 @@ final class BuildProgress implements Supervisor {
   @Override
   public synchronized void onWait() {
     long now = clock.getAsLong();
-    if (sharedMillis != null && now - lastCharge >= CHARGE_NANOS) {
-      lastCharge = now;
-      deadline =
-          now + Math.min(deadline - now, TimeUnit.MILLISECONDS.toNanos(sharedMillis.getAsLong()));
-    }
+
     if (now - lastLine >= INTERVAL_NANOS) {
       lastLine = now;
       String left =

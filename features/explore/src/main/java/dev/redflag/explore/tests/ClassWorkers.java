@@ -1,6 +1,5 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -17,7 +16,7 @@ import dev.redflag.explore.worker.Supervisor;
 import dev.redflag.explore.worker.Target;
 import dev.redflag.explore.worker.Worker;
 import dev.redflag.explore.worker.WorkerCommand;
-import dev.redflag.launch.JvmArguments;
+import dev.redflag.repeat.launch.JvmArguments;
 import java.io.IOException;
 import java.redflag.ExploreMain;
 import java.util.ArrayList;
@@ -61,9 +60,6 @@ final class ClassWorkers {
 
   /** Whether the worker was started for a test that asks for stale reads. */
   private boolean weakMemory;
-
-  /** What the guard knew when the worker was started. */
-  private int guardVersion;
 
   ClassWorkers(Results results, String classPath, Supervisor supervisor) {
     this.classPath = classPath;
@@ -123,7 +119,6 @@ final class ClassWorkers {
     String wanted = test.id().className();
     return worker != null
         && weakMemory == test.mark().weakMemory()
-        && guardVersion == results.guard().version()
         && (className.equals(wanted)
             || (shareable && !served.contains(wanted) && CachedApplications.areUsedBy(test)));
   }
@@ -142,7 +137,7 @@ final class ClassWorkers {
    * may select the scratch copy.
    */
   private SearchResult search(Job job, Limits limits) throws IOException {
-    if (results.guard().allowsUserData()
+    if (results.allowsUserData()
         && !job.test.isMarked()
         && !job.test.node().prerequisites().isEmpty()
         && job.context.omitsEarlier()) {
@@ -189,7 +184,8 @@ final class ClassWorkers {
     if (reply.state() == Reply.State.SET_UP_FAILED) {
       refusals.put(TestId.classOf(id.name()), String.valueOf(reply.search().test().reason()));
     }
-    if (reply.state() != Reply.State.DONE) {
+    if (reply.state() != Reply.State.DONE
+        && !(results.options().repetition() && reply.search().test().hasFailedInWorker())) {
       String type = id.className();
       RunNotices.add(
           Notice.Kind.WARNING,
@@ -215,7 +211,7 @@ final class ClassWorkers {
     if (current == null || !serves(job.test)) {
       close();
       served.clear();
-      guardVersion = results.guard().version();
+
       weakMemory = job.test.mark().weakMemory();
       shareable = CachedApplications.areUsedBy(job.test);
       current = start(job);
@@ -226,11 +222,7 @@ final class ClassWorkers {
     shareable =
         shareable && served.size() < MAX_CLASSES && !CachedApplications.needTearDownOf(job.test);
     Reply reply = current.search(job.target(), limits);
-    Effect refused = reply.refused();
-    if (refused != null) {
-      results.guard().leaveOut(job.test.id().name(), refused);
-    }
-    if (reply.search().damaged()) {
+    if (reply.search().damaged() || reply.refused() != null) {
       close();
     }
     return reply;
@@ -244,8 +236,7 @@ final class ClassWorkers {
             "-cp",
             JvmArguments.classPathOf(type.getClassLoader(), classPath),
             ExploreMain.class.getName()));
-    WorkerCommand command =
-        results.command(main, job.context.properties(), new byte[0]).guardedBy(results.guard());
+    WorkerCommand command = results.command(main, job.context.properties(), new byte[0]);
     return Worker.start(
         job.test.mark().weakMemory() ? command.withWeakMemory() : command,
         reports::add,

@@ -15,8 +15,6 @@ import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.search.Limits;
-import dev.redflag.explore.total.Share;
-import dev.redflag.explore.total.TotalTime;
 import dev.redflag.explore.worker.Investigation;
 import dev.redflag.explore.worker.Results;
 import dev.redflag.explore.worker.Supervisor;
@@ -24,9 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Explores the tests of a test JVM one at a time, within their limits, and reports the results. */
 final class Explorations {
@@ -37,25 +33,31 @@ final class Explorations {
   private static final int SCHEDULES_IN_SUITE = 100;
   private static final long MILLIS_IN_SUITE = 10_000;
 
-  /** In a deep run, a search with more time than this ends only when it finds nothing new. */
+  /**
+   * In a repetition with a total time, a search with more time than this ends only when it finds
+   * nothing new.
+   */
   private static final long LONG_SEARCH_MILLIS = 60_000;
 
   /** How many of the schedules that other tests have saved one test may use. */
   private static final int MAX_EXTRA_SCHEDULES = 400;
 
-  /** Under a total time, only a test's share limits the schedules that show new orders. */
+  /** Under a total time, only a test's time limits the schedules that show new orders. */
   private static final int UNLIMITED_SCHEDULES = 1_000_000;
+
+  /** No search starts with less of the total time. */
+  private static final long MIN_SEARCH_MILLIS = 500;
 
   private final Results results;
   private final ExploreOptions options;
   private final BuildProgress progress;
   private final ClassWorkers workers;
-  private final @Nullable TotalTime total;
 
-  /** Guards the workers and the saved schedules. Tests that only run need not wait for it. */
+  /** Guards the workers and the two sums. Tests that only run need not wait for it. */
   private final ReentrantLock exploring = new ReentrantLock();
 
   private long savedSchedules;
+  private long spentMillis;
 
   Explorations(Results results, String classPath) {
     this.results = results;
@@ -64,10 +66,7 @@ final class Explorations {
         new BuildProgress(
             options.showsProgress() ? StandardError::write : line -> {}, System::nanoTime);
     this.workers = new ClassWorkers(results, classPath, progress);
-    this.total =
-        options.totalMillis() == 0
-            ? null
-            : new TotalTime(options, results.layout(), results.seed());
+
     JvmEnd.beforeReport(workers::close);
   }
 
@@ -127,25 +126,18 @@ final class Explorations {
   Explored explore(FoundTest test, Investigation investigation, Set<String> stillAlive) {
     exploring.lock();
     try {
-      String name = test.id().method() + ' ' + test.id().position();
-      Share share =
-          total == null ? null : total.shareOf(name, test.isMarked(), workers.serves(test));
-      if (share != null && share.searchMillis() == 0) {
+      boolean isLimited = options.totalMillis() > 0;
+      long left = isLimited ? options.totalMillis() - spentMillis : 0;
+      if (isLimited && left < MIN_SEARCH_MILLIS) {
         return notExplored(test, ExploredTest.OUT_OF_TIME);
       }
       long start = System.nanoTime();
-      progress.onStart(test.id().name(), share == null ? 0 : share.leftMillis());
-      Limits limits = limitsOf(test, share, stillAlive);
-
-      LongSupplier millis = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      TotalTime shared = total;
-      progress.follow(shared == null ? null : () -> shared.charge(name, millis.getAsLong()));
+      progress.onStart(test.id().name(), left);
+      Limits limits = limitsOf(test, left, stillAlive);
       Exploration exploration = results.run(test.id().name(), investigation, limits);
-      progress.follow(null);
+      spentMillis += TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       ExploredTest entry = exploration.tests().get(0);
-      if (total != null) {
-        total.record(name, entry, millis.getAsLong());
-      } else if (limits.inSuite()) {
+      if (limits.inSuite()) {
         long saved = limits.schedules() - exploration.schedules();
         savedSchedules +=
             (entry.stopped() == ExploredTest.Stopped.NOTHING_NEW || saved < 0) ? saved : 0;
@@ -202,7 +194,7 @@ final class Explorations {
               + exploration.failures().get(0).id()
               + " shows one that fails";
     }
-    String when = options.deep() ? "when it was repeated" : "in its ordinary run";
+    String when = options.repetition() ? "when it was repeated" : "in its ordinary run";
     RunNotices.add(Notice.Kind.WARNING, entry.test() + " failed " + when + conclusion + ".");
     if (explored.undecided() == null) {
       return explored;
@@ -242,20 +234,21 @@ final class Explorations {
     return new Addition(failures.isEmpty() ? null : TestSubject.errorOf(failures.get(0)), failing);
   }
 
-  private Limits limitsOf(FoundTest test, @Nullable Share share, Set<String> stillAlive) {
+  /** Takes what is left of the total time, or 0 without that limit. */
+  private Limits limitsOf(FoundTest test, long leftMillis, Set<String> stillAlive) {
     boolean inSuite = !test.isMarked();
-    boolean isLong = options.deep() && options.millis() > LONG_SEARCH_MILLIS;
+    boolean isLong =
+        options.repetition() && leftMillis > 0 && options.millis() > LONG_SEARCH_MILLIS;
     int ofSuite = isLong ? UNLIMITED_SCHEDULES : SCHEDULES_IN_SUITE;
     int schedules = inSuite ? ofSuite : test.mark().schedules();
     boolean exact = options.schedules() > 0 || (!inSuite && schedules != SCHEDULES_OF_MARKED_TEST);
     int extra = (int) Math.max(0, Math.min(savedSchedules, MAX_EXTRA_SCHEDULES));
     long millis = (inSuite && options.millis() == 0) ? MILLIS_IN_SUITE : options.millis();
-    if (share != null) {
+    if (leftMillis > 0) {
       extra = UNLIMITED_SCHEDULES;
+      // A failure at the end of the search must still be confirmed.
       millis =
-          options.millis() == 0
-              ? share.searchMillis()
-              : Math.min(options.millis(), share.searchMillis());
+          Math.min(options.millis() == 0 ? Long.MAX_VALUE : options.millis(), leftMillis * 3 / 4);
     }
     return new Limits(
         options.schedules() > 0 ? options.schedules() : schedules,

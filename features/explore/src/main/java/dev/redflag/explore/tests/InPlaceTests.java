@@ -1,7 +1,5 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.guard.Effect;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
@@ -14,9 +12,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.runtime.schedule.Turns;
 import dev.redflag.explore.search.CapturedOutput;
-import dev.redflag.explore.search.Limits;
 import dev.redflag.explore.search.SearchListener;
-import dev.redflag.explore.search.SearchResult;
 import dev.redflag.explore.worker.ControlledJvm;
 import dev.redflag.explore.worker.Investigation;
 import dev.redflag.explore.worker.Supervisor;
@@ -85,7 +81,8 @@ public final class InPlaceTests extends ControlledTests {
 
   private void offer(FoundTest test) {
     pending.compute(
-        Thread.currentThread(), (thread, old) -> (options.all() || test.isMarked()) ? test : null);
+        Thread.currentThread(),
+        (thread, old) -> (options.suite() || test.isMarked()) ? test : null);
   }
 
   @Override
@@ -95,13 +92,12 @@ public final class InPlaceTests extends ControlledTests {
       return Addition.NONE;
     }
     String reason;
-    Effect effect = obstacleTo(missed);
+
     if (Explorations.isExcluded(missed, options)) {
       reason = ExploredTest.EXCLUDED;
     } else if (result != Result.SUCCESSFUL) {
       reason = Explorations.DID_NOT_PASS;
-    } else if (effect != null) {
-      reason = jvm.results().guard().leaveOut(missed.id().name(), effect);
+
     } else {
       reason = "the option in-place needs tests of JUnit or TestNG that run one at a time";
       RunNotices.add(
@@ -121,24 +117,10 @@ public final class InPlaceTests extends ControlledTests {
     return ControlledJvm.unobserved(this::mayTakePending) ? Admission.TAKE : Admission.RUN;
   }
 
-  /** Returns the effect of a set-up whose tear-down would pass on what the schedules leave. */
-  private @Nullable Effect obstacleTo(FoundTest test) {
-    Guard guard = jvm.results().guard();
-    return test.isMarked() ? null : guard.obstacleTo(test.id().name());
-  }
-
   private boolean mayTakePending() {
     Thread me = Thread.currentThread();
     FoundTest test = pending.get(me);
-    boolean mayTake =
-        me.equals(runner)
-            && test != null
-            && !Explorations.isExcluded(test, options)
-            && obstacleTo(test) == null;
-    if (test != null && (!mayTake || test.isMarked())) {
-      jvm.results().guard().onOrdinaryRun(test.id().name(), test.isMarked());
-    }
-    return mayTake;
+    return me.equals(runner) && test != null && !Explorations.isExcluded(test, options);
   }
 
   @Override
@@ -178,7 +160,7 @@ public final class InPlaceTests extends ControlledTests {
                     new Target(id, List.of(), Map.of(), Set.of(), found.isMarked()),
                     false,
                     supervisor),
-                limits -> search(found, subject, limits, progress),
+                limits -> jvm.explorer().search(subject, limits, progress),
                 null);
     return explorations
         .explore(
@@ -186,17 +168,5 @@ public final class InPlaceTests extends ControlledTests {
             investigation,
             Set.of())
         .exploration();
-  }
-
-  private SearchResult search(
-      FoundTest test, TestSubject subject, Limits limits, SearchListener progress) {
-    if (test.isMarked()) {
-      return jvm.explorer().search(subject, limits, progress);
-    }
-    try (Guard.Repetition repetition = jvm.results().guard().begin(test.id().name(), true)) {
-      SearchResult result = jvm.explorer().search(subject, limits, progress);
-      Effect refused = repetition.refused();
-      return refused == null ? result : SearchResult.notExplored(subject.name(), refused.clause());
-    }
   }
 }

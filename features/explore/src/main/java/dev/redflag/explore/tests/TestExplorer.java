@@ -1,6 +1,5 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.guard.Effect;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
@@ -11,6 +10,8 @@ import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.worker.Results;
+import dev.redflag.repeat.guard.Guard;
+import dev.redflag.repeat.guard.GuardModule;
 import dev.redflag.runtime.thread.TestCase;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,7 +63,7 @@ public final class TestExplorer implements TestExtension {
 
   /** Returns true while no test can need exploration. */
   private boolean isIdle() {
-    return !options.all() && !marks.hasSeenMark();
+    return !options.suite() && !marks.hasSeenMark();
   }
 
   private synchronized Explorations explorations() {
@@ -116,7 +117,7 @@ public final class TestExplorer implements TestExtension {
     }
     explorations().onTestOf(TestId.classOf(execution.name()));
     contextOf(execution.name());
-    if (options.all()) {
+    if (options.suite()) {
       running.put(test.source(), new ThreadUse());
       executions.put(execution.name(), execution);
     }
@@ -151,7 +152,7 @@ public final class TestExplorer implements TestExtension {
             : explorations().decide(early, result);
     if (result == Result.SUCCESSFUL
         && !isExcluded(test)
-        && (test.isMarked() || effectOf(test) == null)
+        && (test.isMarked() || !isStopped(test))
         && (explored == null || explored.canRunInWorker())) {
       contextOf(test.id().name()).onPassed(test);
     }
@@ -161,7 +162,7 @@ public final class TestExplorer implements TestExtension {
   private @Nullable Explored exploreLate(
       FoundTest test, TestCase execution, Result result, @Nullable ThreadUse use) {
     String reason;
-    Effect effect = test.isMarked() ? null : effectOf(test);
+
     if (use == null && !test.isMarked()) {
       return null;
     } else if (isExcluded(test)) {
@@ -171,8 +172,8 @@ public final class TestExplorer implements TestExtension {
       reason = Explorations.DID_NOT_PASS;
     } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
       reason = ExploredTest.NO_SECOND_THREAD;
-    } else if (effect != null) {
-      reason = results.guard().leaveOut(test.id().name(), effect);
+    } else if (isStopped(test)) {
+      reason = "Redflag has refused one of its effects";
     } else if (!test.isMarked()
         && !contextOf(test.id().name()).canRepeat(test.node().prerequisites())) {
       reason = "it depends on a test that a worker JVM cannot repeat";
@@ -200,8 +201,9 @@ public final class TestExplorer implements TestExtension {
     return explained.remove(test) || (execution != null && execution.contacts.usedThread);
   }
 
-  private @Nullable Effect effectOf(FoundTest test) {
-    return results.guard().effectOf(test.id().name());
+  private static boolean isStopped(FoundTest test) {
+    Guard guard = GuardModule.guard();
+    return guard != null && guard.hasStopped(test.id().method());
   }
 
   private boolean isExcluded(FoundTest test) {

@@ -1,6 +1,5 @@
 package dev.redflag.explore.tests;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
@@ -15,8 +14,9 @@ import dev.redflag.explore.worker.Request;
 import dev.redflag.explore.worker.Target;
 import dev.redflag.explore.worker.Worker;
 import dev.redflag.explore.worker.WorkerChannel;
-import dev.redflag.launch.TestLauncher;
-import dev.redflag.launch.TestSelection;
+import dev.redflag.repeat.guard.GuardModule;
+import dev.redflag.repeat.launch.TestLauncher;
+import dev.redflag.repeat.launch.TestSelection;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.text.Throwables;
 import java.io.IOException;
@@ -44,7 +44,6 @@ public final class WorkerTests extends ControlledTests {
 
   private Supplier<@Nullable Throwable> firstFailure = () -> null;
   private String runningClass = "";
-  private Guard.@Nullable Repetition guarded;
 
   public WorkerTests(
       ControlledJvm jvm, WorkerChannel channel, Function<String, TestLauncher> launchers) {
@@ -56,7 +55,7 @@ public final class WorkerTests extends ControlledTests {
   /** Serves requests until the JVM is killed. */
   public void run() {
     request = ControlledJvm.unobserved(channel::next);
-    guard(!target().isRequested());
+    onRequestedTest(target().isRequested());
     System.setIn(InputStream.nullInputStream());
     output.install();
     Schedules.beginSetUp(wanted().className().hashCode());
@@ -160,7 +159,7 @@ public final class WorkerTests extends ControlledTests {
     } else if (target().earlier().stream().noneMatch(test::isAt)) {
       return Admission.SKIP;
     }
-    guard(true);
+    onRequestedTest(false);
     Races.pause(true); // The races of an earlier test must not fail the requested one.
     return Admission.RUN;
   }
@@ -170,7 +169,7 @@ public final class WorkerTests extends ControlledTests {
     hasSeenTest = true;
     Races.pause(false);
     while (test.isAt(wanted().path())) {
-      guard(!target().isRequested());
+      onRequestedTest(target().isRequested());
       answer(
           current ->
               channel.serve(
@@ -178,22 +177,8 @@ public final class WorkerTests extends ControlledTests {
     }
   }
 
-  /** Starts or ends the refusal of effects, which spares only a test that asks for schedules. */
-  private void guard(boolean refuses) {
-    ControlledJvm.unobserved(
-        () -> {
-          Guard guard = jvm.results().guard();
-          Guard.Repetition open = guarded;
-          if (refuses && open == null) {
-            Guard.Repetition begun = guard.beginInAllThreads();
-            channel.follow(begun);
-            guarded = begun;
-          } else if (!refuses && open != null) {
-            open.close();
-            guarded = null;
-          }
-          return guard;
-        });
+  private static void onRequestedTest(boolean isRunning) {
+    Objects.requireNonNull(GuardModule.guard()).onRequestedTest(isRunning);
   }
 
   private interface Answer {

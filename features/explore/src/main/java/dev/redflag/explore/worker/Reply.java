@@ -1,8 +1,8 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.guard.Effect;
 import dev.redflag.analysis.explore.Failure;
 import dev.redflag.explore.search.SearchResult;
+import dev.redflag.repeat.record.Effect;
 import org.jspecify.annotations.Nullable;
 
 /**

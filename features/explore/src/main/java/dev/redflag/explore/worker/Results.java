@@ -1,8 +1,6 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.JvmEnd;
-import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.ExploreOptions;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
@@ -37,7 +35,7 @@ public final class Results {
   private final Map<Option, String> texts;
   private final ExplorationLog log;
   private final FindingPrinter printer;
-  private final Guard guard;
+
   private final Suppressions suppressions;
   private final long seed;
 
@@ -52,9 +50,8 @@ public final class Results {
       Map<Option, String> texts,
       ExplorationLog log,
       FindingPrinter printer,
-      Guard guard,
       Suppressions suppressions) {
-    this.guard = guard;
+
     this.options = options;
     this.texts = texts;
     this.log = log;
@@ -70,12 +67,9 @@ public final class Results {
     return options.explore();
   }
 
-  public BuildLayout layout() {
-    return options.reporting().layout();
-  }
-
-  public Guard guard() {
-    return guard;
+  /** Returns true if the user has named something of their own that repetitions may change. */
+  public boolean allowsUserData() {
+    return options.twins().allowsUserData();
   }
 
   public ExplorationLog log() {
@@ -89,7 +83,7 @@ public final class Results {
 
   /** Returns the command of a worker with this JVM's options. */
   public WorkerCommand command(List<String> main, Map<String, String> properties, byte[] input) {
-    return new WorkerCommand(texts, options.reporting().layout(), main, properties, input, null);
+    return new WorkerCommand(texts, options.reporting().layout(), main, properties, input);
   }
 
   /** Explores the program to its verdict, and records the result. */
@@ -141,7 +135,9 @@ public final class Results {
     ExploredTest test = exploration.tests().get(0);
     if (!test.isExplored()
         && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
-        && !test.isOutOfTime()) {
+        && !test.isOutOfTime()
+        && !(options().repetition()
+            && test.hasFailedInWorker())) { // The launcher explores that test in place.
       RunNotices.add(
           Notice.Kind.WARNING, test.test() + " was not explored: " + test.reason() + ".");
     }

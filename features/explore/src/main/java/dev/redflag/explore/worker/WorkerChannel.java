@@ -1,8 +1,6 @@
 package dev.redflag.explore.worker;
 
 import com.google.gson.Gson;
-import dev.redflag.agent.guard.Effect;
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.output.ExplorationLog;
@@ -17,6 +15,9 @@ import dev.redflag.explore.search.Limits;
 import dev.redflag.explore.search.SearchResult;
 import dev.redflag.explore.search.Subject;
 import dev.redflag.explore.worker.Reply.State;
+import dev.redflag.repeat.guard.Guard;
+import dev.redflag.repeat.guard.GuardModule;
+import dev.redflag.repeat.record.Effect;
 import dev.redflag.report.json.JsonReport;
 import dev.redflag.runtime.race.Races;
 import java.io.BufferedReader;
@@ -28,12 +29,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A worker JVM's end of its connection. Callers have the detector's hooks off. */
@@ -52,9 +50,6 @@ public final class WorkerChannel {
   private long lastProgress;
   private boolean wasAnalyzing;
   private int races;
-
-  /** The repetitions of this JVM so far. */
-  private final List<Guard.Repetition> repetitions = new ArrayList<>();
 
   /** Starts to receive requests. The JVM halts when the JVM that has started it ends. */
   public WorkerChannel(Path directory, ExplorationLog log, Explorer explorer) {
@@ -112,11 +107,6 @@ public final class WorkerChannel {
     }
   }
 
-  /** Makes every reply after a refused effect of a repetition say only that. */
-  public void follow(Guard.Repetition repetition) {
-    repetitions.add(repetition);
-  }
-
   /** Runs the search or the replay of a request, and answers it. */
   public void serve(Request request, Subject subject) throws IOException {
     SearchResult start = SearchResult.notExplored(subject.name(), ExploredTest.NONE_ENDED);
@@ -157,11 +147,8 @@ public final class WorkerChannel {
   private void reply(
       Request request, State state, SearchResult result, @Nullable Failure replayed) {
     try {
-      Effect refused =
-          repetitions.stream()
-              .flatMap(each -> Stream.ofNullable(each.refused()))
-              .findFirst()
-              .orElse(null);
+      Guard guard = GuardModule.guard();
+      Effect refused = guard == null ? null : guard.refusalAfter(0);
       int now = Races.tallies().size();
       if (state != State.RUNNING || now != races || refused != null) {
         races = now;

@@ -1,11 +1,10 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionReader;
-import dev.redflag.launch.JvmArguments;
-import dev.redflag.launch.JvmCommand;
+import dev.redflag.repeat.launch.JvmArguments;
+import dev.redflag.repeat.launch.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.EnumMap;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How to start a JVM like this one, without what only one JVM may have.
@@ -25,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param main the JVM options and the words that follow them in the command
  * @param properties the system properties to set once the agent has started
  * @param input what the program reads from its standard input
- * @param guard the guard whose knowledge a worker of tests gets
  */
 @SuppressWarnings("ArrayRecordComponent") // It is never compared.
 public record WorkerCommand(
@@ -33,8 +30,7 @@ public record WorkerCommand(
     BuildLayout layout,
     List<String> main,
     Map<String, String> properties,
-    byte[] input,
-    @Nullable Guard guard) {
+    byte[] input) {
 
   private static final Pattern PATH_ARGUMENT =
       Pattern.compile("(?s)--(module-path|patch-module)=.*");
@@ -62,12 +58,7 @@ public record WorkerCommand(
   public WorkerCommand withWeakMemory() {
     Map<Option, String> more = new HashMap<>(options);
     more.put(Option.WEAK_MEMORY, "true");
-    return new WorkerCommand(more, layout, main, properties, input, guard);
-  }
-
-  /** Returns this command for a worker that can refuse effects. */
-  public WorkerCommand guardedBy(Guard ofTestJvm) {
-    return new WorkerCommand(options, layout, main, properties, input, ofTestJvm);
+    return new WorkerCommand(more, layout, main, properties, input);
   }
 
   /** Writes the worker's settings, and returns its process. */
@@ -78,9 +69,7 @@ public record WorkerCommand(
     texts.putAll(Map.of(Option.WORKER, "true", Option.QUIET, "true", Option.FAIL_TESTS, "false"));
     OptionReader.writeSession(texts, directory.path());
     new BuildLayout(layout.outputs(), null).writeTo(directory.path());
-    if (guard != null) {
-      guard.copyTo(directory.path());
-    }
+
     Files.write(directory.input(), input);
     Files.createDirectory(directory.temporary());
     // A file has room for paths that are too long for a command line. No other argument is stored.

@@ -46,18 +46,4 @@ class BuildProgressTest {
     progress.onWait();
     assertThat(lines).singleElement().asString().contains("37 schedules");
   }
-
-  @Test
-  void theDeadlineMovesUpIfOtherJvmsUseTheTime() {
-    long[] nanos = {0};
-    BuildProgress fork = new BuildProgress(line -> {}, () -> nanos[0]);
-    fork.onStart("T#t", 40_000);
-    fork.follow(() -> 40_000 - (3 * TimeUnit.NANOSECONDS.toMillis(nanos[0])));
-    nanos[0] = TimeUnit.SECONDS.toNanos(13);
-    fork.onWait();
-    assertThat(fork.isOverdue()).isFalse();
-    nanos[0] = TimeUnit.SECONDS.toNanos(14);
-    fork.onWait();
-    assertThat(fork.isOverdue()).isTrue();
-  }
 }

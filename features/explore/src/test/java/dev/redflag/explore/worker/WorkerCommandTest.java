@@ -2,7 +2,7 @@ package dev.redflag.explore.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.launch.JvmArguments;
+import dev.redflag.repeat.launch.JvmArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

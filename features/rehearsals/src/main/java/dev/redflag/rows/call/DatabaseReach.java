@@ -120,19 +120,6 @@ public final class DatabaseReach {
     return reach;
   }
 
-  /** Returns true if the code of a test class calls a database, or main code that does. */
-  public static boolean isInCodeOf(CodeRoles roles, Class<?> test) {
-    DatabaseReach reach =
-        new DatabaseReach(type -> roles.isMain(type.getName()) || roles.isTest(type.getName()));
-    for (Class<?> type = test;
-        type != null && reach.isFollowed.test(type);
-        type = type.getSuperclass()) {
-      MethodCalls.allOf(type).forEach(code -> reach.add(code, null, List.of()));
-    }
-    reach.walk();
-    return reach.usesDatabase;
-  }
-
   private void add(MethodCalls code, @Nullable Object self, List<Object> ofCaller) {
     if (visited.size() < MAX_METHODS
         && visited

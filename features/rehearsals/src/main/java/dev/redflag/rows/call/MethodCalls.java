@@ -1,7 +1,6 @@
 package dev.redflag.rows.call;
 
 import dev.redflag.instrument.classfile.ClassFiles;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,11 +51,6 @@ record MethodCalls(Class<?> owner, List<Call> calls, String frame) {
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-  }
-
-  /** Returns the code of all methods that a class declares. */
-  static Collection<MethodCalls> allOf(Class<?> type) {
-    return BY_SIGNATURE.get(type).values();
   }
 
   static Stream<Class<?>> supertypesOf(Class<?> type) {

@@ -41,13 +41,6 @@ public final class JdbcGate {
 
     /** Runs work so that the threads and tasks that it starts do not count as a rehearsal's. */
     <T> T outside(Callable<T> work) throws Exception;
-
-    /**
-     * Returns a clause if the program has opened a database or a file of the user, or else null.
-     */
-    default @Nullable String openStore() {
-      return null;
-    }
   }
 
   /**
@@ -196,10 +189,7 @@ public final class JdbcGate {
       }
       return RowHook.PROCEED;
     }
-    String store = rehearsers.openStore(); // An initializer may have opened it during this call.
-    if (store != null) {
-      throw loan.stop(store);
-    } else if (receiver instanceof Statement) {
+    if (receiver instanceof Statement) {
       throw loan.stop("it uses a statement that was created before the call");
     } else if (isOwnInterface(receiver)) {
       throw loan.stop(DriverObject.OWN_INTERFACE);

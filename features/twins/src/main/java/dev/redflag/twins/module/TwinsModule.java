@@ -37,7 +37,6 @@ public final class TwinsModule implements FeatureModule {
             run.threadSafe(),
             run.instrumentation(),
             parts.isScheduled(),
-            run.context().guard(),
             run.context().tests());
     parts.addHooks(twins);
     parts.addAdapters((framework, features) -> new TwinAdapter(twins, framework, features));

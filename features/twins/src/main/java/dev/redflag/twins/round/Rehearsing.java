@@ -11,9 +11,6 @@ public interface Rehearsing {
   /** Returns how a test or a container is repeated if the option {@code twins} is on too. */
   Turn turnOf(String name);
 
-  /** Returns true if the tests of a class are to be rehearsed instead of twinned. */
-  boolean usesDatabase(Class<?> test);
-
   /** Returns the handler that the current thread is to use for a mock. */
   Object handlerOf(Object handler, Object settings, @Nullable Object invocation);
 

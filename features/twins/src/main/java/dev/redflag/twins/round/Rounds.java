@@ -1,6 +1,5 @@
 package dev.redflag.twins.round;
 
-import dev.redflag.agent.guard.Guard;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceScreen;
 import dev.redflag.runtime.thread.TestCase;
@@ -12,7 +11,6 @@ import dev.redflag.twins.roots.Parties;
 import dev.redflag.twins.roots.Roots;
 import dev.redflag.twins.roots.Ruling;
 import dev.redflag.twins.shared.CodeRoles;
-import dev.redflag.twins.shared.Hidden;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -35,7 +33,7 @@ public final class Rounds implements RaceScreen {
   final CodeRoles roles;
   final TwinLog log;
   final MainCode code;
-  private final Guard guard;
+
   final boolean hasTimeLimits;
   final char[] attempts = new char[TwinSites.COUNT];
 
@@ -61,7 +59,7 @@ public final class Rounds implements RaceScreen {
   private final Set<TestCase> abandoned = new HashSet<>();
 
   volatile @Nullable Round current;
-  private volatile Guard.@Nullable Repetition guarded;
+
   private volatile @Nullable Rehearsing rehearsing;
   volatile long lastClassLoad = System.nanoTime();
 
@@ -71,13 +69,8 @@ public final class Rounds implements RaceScreen {
    * @param classes returns all loaded classes
    * @param hasTimeLimits false under a debugger or the scheduler
    */
-  public Rounds(
-      CodeRoles roles,
-      TwinLog log,
-      Supplier<Class<?>[]> classes,
-      Guard guard,
-      boolean hasTimeLimits) {
-    this.guard = guard;
+  public Rounds(CodeRoles roles, TwinLog log, Supplier<Class<?>[]> classes, boolean hasTimeLimits) {
+
     this.roles = roles;
     this.log = log;
     this.code = new MainCode(roles, classes);
@@ -123,7 +116,7 @@ public final class Rounds implements RaceScreen {
         Objects.requireNonNullElseGet(endPreparation(), () -> new Preparation(this, null));
     turn.acquireUninterruptibly();
     try {
-      guarded = strict ? null : Hidden.call(() -> guard.begin(name, true));
+
       Round round = new Round(this, test, preparation, strict, first, second);
       current = round;
       round.start();
@@ -132,10 +125,6 @@ public final class Rounds implements RaceScreen {
       end();
       throw e;
     }
-  }
-
-  public Guard guard() {
-    return guard;
   }
 
   public CodeRoles roles() {
@@ -167,11 +156,7 @@ public final class Rounds implements RaceScreen {
   }
 
   void end() {
-    Guard.Repetition ended = guarded;
-    guarded = null;
-    if (ended != null) {
-      Hidden.run(ended::close);
-    }
+
     current = null;
     turn.release();
   }

@@ -101,7 +101,11 @@ public final class TwinLog {
         failedAssertions.add(test);
       }
     }
-    Hidden.run(() -> observer.get().onOutcome(test, Outcome.UNFINISHED, shown));
+    Hidden.run(
+        () -> {
+          observer.get().onException(test, failure);
+          observer.get().onOutcome(test, Outcome.UNFINISHED, shown);
+        });
     return "With twins, only a race fails a test. This test did not finish: " + shown;
   }
 

@@ -59,9 +59,7 @@ class ExploredRealIT {
     Jdk jdk = Jdk.running();
     List<String> options = new ArrayList<>(List.of("explore", "quiet", "fail-on=project"));
     boolean program = !subject.isSuite() && !subject.sources().isEmpty();
-    if (program) {
-      options.add("exploreMain");
-    }
+    options.add(program ? "exploreMain" : "repetition");
     if (subject.classes().isEmpty()) {
       options.add("project-code=" + jarsOfLibrary(subject));
     }

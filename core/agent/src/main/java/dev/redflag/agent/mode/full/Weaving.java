@@ -197,7 +197,7 @@ record Weaving(
       IdleOptions.add(Option.ONLY_PROJECT, "pairs and the schedule analyses choose their own code");
       return false;
     }
-    if (options.deep() == null) { // The other steps of a deep search check them.
+    if (!options.repetition()) { // The ordinary run has checked them, or has said this.
       RunNotices.add(
           Notice.Kind.WARNING,
           "dependencies were not checked, because of the option only-project.");

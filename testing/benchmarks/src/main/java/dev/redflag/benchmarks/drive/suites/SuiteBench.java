@@ -133,7 +133,10 @@ public final class SuiteBench {
           runWarm(directory, jar, agent, ",onlyProject"));
     }
     if (columns.contains("twins")) {
-      add(directory, agent.label() + SuiteResults.TWINS, runWarm(directory, jar, agent, ",twins"));
+      add(
+          directory,
+          agent.label() + SuiteResults.TWINS,
+          runWarm(directory, jar, agent, ",twins,repetition"));
     }
   }
 

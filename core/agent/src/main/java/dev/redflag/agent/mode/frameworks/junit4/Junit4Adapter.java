@@ -29,12 +29,7 @@ public final class Junit4Adapter implements FrameworkAdapter {
     switch (event.point()) {
       case JUNIT4_ADD_LISTENER -> unobserved(t -> value != null && BuildListeners.add(value));
       case JUNIT4_STARTED -> start(event.value());
-      case JUNIT4_FAILURE -> {
-        if (!features.onPlatform && tryReportAsSkip(event.receiver(), event.argument(0))) {
-          return event.returnIf(true);
-        }
-        onFailure(event.argument(0));
-      }
+      case JUNIT4_FAILURE -> onFailure(event.argument(0));
       case JUNIT4_FINISHED -> finish(event);
       case JUNIT4_IGNORED -> {
         return event.value().equals(true)
@@ -81,29 +76,6 @@ public final class Junit4Adapter implements FrameworkAdapter {
       features.controls.onClass(name);
     }
     return isClass;
-  }
-
-  private boolean tryReportAsSkip(Object notifier, Object failure)
-      throws ReflectiveOperationException {
-    Object description = Reflective.get(failure, "getDescription");
-    String skip =
-        unobserved(
-            t ->
-                features.controls.skipInPlaceOf(
-                    Junit4Node.nameOf(description), Reflective.call(failure, "getException")));
-    if (skip != null) {
-      Object assumption =
-          Reflective.type(notifier, "org.junit.internal.AssumptionViolatedException")
-              .getConstructor(String.class)
-              .newInstance(skip);
-      Reflective.call(
-          notifier,
-          "fireTestAssumptionFailed",
-          Reflective.type(notifier, "org.junit.runner.notification.Failure")
-              .getConstructors()[0]
-              .newInstance(description, assumption));
-    }
-    return skip != null;
   }
 
   private void onFailure(Object failure) {

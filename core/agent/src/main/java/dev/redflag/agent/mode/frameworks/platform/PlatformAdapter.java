@@ -81,18 +81,7 @@ public final class PlatformAdapter implements FrameworkAdapter {
     if (thrown instanceof TestExtension.NotRun) {
       return judge(t, descriptor, type.getMethod("successful").invoke(null));
     }
-    String skip =
-        thrown instanceof Throwable
-                && type.getMethod("getStatus").invoke(result).toString().equals("FAILED")
-            ? features.controls.skipInPlaceOf(PlatformNode.nameOf(descriptor), thrown)
-            : null;
-    if (skip != null) {
-      Object aborted =
-          Reflective.type(result, "org.opentest4j.TestAbortedException")
-              .getConstructor(String.class, Throwable.class)
-              .newInstance(skip, thrown);
-      return judge(t, descriptor, type.getMethod("aborted", Throwable.class).invoke(null, aborted));
-    }
+
     Result own = Result.valueOf(type.getMethod("getStatus").invoke(result).toString());
     AssertionError error = features.tracker.finish(t, descriptor, own);
     if (error == null && own == Result.FAILED) {

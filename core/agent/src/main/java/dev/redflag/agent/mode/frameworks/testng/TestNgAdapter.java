@@ -189,31 +189,13 @@ public final class TestNgAdapter implements FrameworkAdapter {
             declared);
   }
 
-  private void skipIfStopped(Object result) throws ReflectiveOperationException {
-    String skip =
-        Objects.equals(callAs(result, RESULT, "getStatus"), TestNgNode.FAILURE)
-            ? features.controls.skipInPlaceOf(
-                TestNgNode.nameOf(result), callAs(result, RESULT, "getThrowable"))
-            : null;
-    if (skip != null) {
-      Class<?> type = Reflective.type(result, RESULT);
-      type.getMethod("setThrowable", Throwable.class)
-          .invoke(
-              result,
-              Reflective.type(result, "org.testng.SkipException")
-                  .getConstructor(String.class)
-                  .newInstance(skip));
-      type.getMethod("setStatus", int.class).invoke(result, TestNgNode.SKIP);
-    }
-  }
-
   /** Finishes the running method, and returns its result, which a finding may have changed. */
   public Object judge(ThreadState t, Object result) throws ReflectiveOperationException {
     TestNode running =
         (features.onPlatform || features.extension.isRepeating())
             ? null
             : features.tracker.running(t);
-    skipIfStopped(result);
+
     AssertionError error = null;
     if (running != null) {
       Object own = running.source();

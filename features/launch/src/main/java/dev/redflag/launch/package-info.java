@@ -1,5 +1,0 @@
-/** Runs test classes in a JVM that Redflag has started, without a build tool. */
-@NullMarked
-package dev.redflag.launch;
-
-import org.jspecify.annotations.NullMarked;
