@@ -27,6 +27,7 @@ import dev.redflag.report.text.SharingText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
+import dev.redflag.text.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +124,8 @@ public final class BuildResult {
         writeReport(directory.resolve(DeepBuild.KEPT), digest, sourceRoots, project)
             .resolveSibling("answer.txt");
     try {
-      Files.writeString(file, Printable.wellFormed(digest.text().stripLeading()));
+      Files.writeString(
+          file, Printable.wellFormed(Secrets.ofThisJvm().hideIn(digest.text().stripLeading())));
     } catch (IOException e) {
       throw new BuildException("Redflag cannot write '" + file + "'", e);
     }

@@ -12,6 +12,7 @@ import dev.redflag.deep.agent.RecordedJvm;
 import dev.redflag.deep.agent.TestLog;
 import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.session.SessionFolder;
+import dev.redflag.text.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -223,7 +224,10 @@ final class Repetition implements AutoCloseable {
   /** Runs the JVM until it has ended. */
   void run(Starter starter) throws IOException, InterruptedException {
     Files.createDirectories(origin.suite.log().resolveSibling("."));
-    Process started = starter.start(origin.jvmOf(launch), session.path(), origin.suite.log());
+    RecordedJvm jvm = origin.jvmOf(launch);
+    // The output may hold secrets, so it stays in the private directory until they are hidden.
+    Path printed = Files.createFile(session.path().resolve("printed"));
+    Process started = starter.start(jvm, session.path(), printed);
     process = started;
     try {
       if (isCancelled) {
@@ -236,6 +240,7 @@ final class Repetition implements AutoCloseable {
         started.waitFor(END_MILLIS, TimeUnit.MILLISECONDS);
       }
       BuildReports.restore(session.path());
+      Secrets.of(jvm.environment(), jvm.properties()).appendHidden(printed, origin.suite.log());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.redflag.analysis.finding;
 
+import dev.redflag.text.Secrets;
 import org.jspecify.annotations.NullMarked;
 
 /** A test, a method or a variable, and a clause that says why a report lists it. */
@@ -14,7 +15,9 @@ public record Remark(String name, String reason) {
 
   /** Returns a failure as a reason: one line of limited length. */
   public static String reasonOf(Throwable failure) {
-    String reason = String.valueOf(failure).strip().replaceAll("\\s+", " ");
+    // The reason may reach its report through a JVM that has other secrets.
+    String reason =
+        Secrets.ofThisJvm().hideIn(String.valueOf(failure)).strip().replaceAll("\\s+", " ");
     return reason.length() <= MAX_REASON ? reason : reason.substring(0, MAX_REASON) + "...";
   }
 }

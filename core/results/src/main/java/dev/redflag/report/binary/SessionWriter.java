@@ -10,12 +10,14 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.report.json.ExplorationJson;
+import dev.redflag.report.json.ReportJsonWriter;
 import dev.redflag.report.json.RowsJson;
 import dev.redflag.report.json.ScanJson;
 import dev.redflag.report.json.SharingJson;
 import dev.redflag.runtime.format.BlockSink;
 import dev.redflag.runtime.format.BlockWriter;
 import dev.redflag.runtime.format.ContainerFormat;
+import dev.redflag.text.Secrets;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,6 +33,7 @@ import java.util.Map;
 public final class SessionWriter {
   final BlockWriter out;
   private final Map<String, Integer> texts = new HashMap<>();
+  private final Secrets secrets = Secrets.ofThisJvm();
 
   /** Begins a session's file. */
   public SessionWriter(BlockSink sink, Tool tool) {
@@ -121,7 +124,7 @@ public final class SessionWriter {
   /** Writes a record that holds a JSON object, with one text per line. */
   private void json(int record, Members members) {
     StringWriter text = new StringWriter();
-    try (JsonWriter json = new JsonWriter(text)) {
+    try (JsonWriter json = new ReportJsonWriter(text)) {
       json.setIndent(" ");
       members.write(json.beginObject());
       json.endObject();
@@ -141,7 +144,7 @@ public final class SessionWriter {
   /** Adds a notice. */
   public void notice(Notice notice) {
     out.begin(SessionFormat.NOTICE);
-    out.text(notice.kind().key()).text(notice.text());
+    out.text(notice.kind().key()).text(secrets.hideIn(notice.text()));
   }
 
   /** Lets what was added outlive a kill; returns false if it could not be written. */
@@ -168,7 +171,7 @@ public final class SessionWriter {
     int number = texts.size() + 1;
     texts.put(text, number);
     out.begin(SessionFormat.TEXT);
-    out.text(text);
+    out.text(secrets.hideIn(text));
     return number;
   }
 

@@ -1,6 +1,7 @@
 package dev.redflag.report.html;
 
 import dev.redflag.text.Markup;
+import dev.redflag.text.Secrets;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ final class Html {
       "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'";
 
   private final Writer out;
+  private final Secrets secrets = Secrets.ofThisJvm();
 
   Html(Writer out) {
     this.out = out;
@@ -57,7 +59,7 @@ final class Html {
 
   /** Writes a text, also as the value of an attribute in double quotes. */
   Html text(String plain) throws IOException {
-    return markup(Markup.escape(plain));
+    return markup(Markup.escape(secrets.hideIn(plain)));
   }
 
   /** Writes texts as a list. */

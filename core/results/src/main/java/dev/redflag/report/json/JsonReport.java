@@ -49,7 +49,7 @@ public final class JsonReport {
 
   /** Writes a run. */
   public static void write(Run run, Writer to) throws IOException {
-    JsonWriter out = new JsonWriter(to);
+    JsonWriter out = new ReportJsonWriter(to);
     out.setIndent("  ");
     out.setHtmlSafe(false);
     out.beginObject();

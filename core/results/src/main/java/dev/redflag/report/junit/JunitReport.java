@@ -10,6 +10,7 @@ import dev.redflag.report.text.ResultText;
 import dev.redflag.report.text.RunText;
 import dev.redflag.text.Markup;
 import dev.redflag.text.Plural;
+import dev.redflag.text.Secrets;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ public final class JunitReport {
       Pattern.compile("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]");
 
   private final StringBuilder cases = new StringBuilder();
+  private final Secrets secrets = Secrets.ofThisJvm();
   private long bytes;
   private int tests;
   private int failures;
@@ -46,7 +48,7 @@ public final class JunitReport {
     Verdict verdict = Verdict.of(run, policy);
     if (verdict == Verdict.INCOMPLETE || verdict == Verdict.NOTHING_CHECKED) {
       report.errors++;
-      String text = escaped(new RunText(run, policy).notices());
+      String text = report.escaped(new RunText(run, policy).notices());
       report.add(
           "redflag",
           "the run was checked",
@@ -120,7 +122,7 @@ public final class JunitReport {
   }
 
   /** Escapes a text for an attribute or an element. What XML 1.0 cannot hold becomes "?". */
-  private static String escaped(String plain) {
-    return Markup.escape(NOT_XML.matcher(plain).replaceAll("?"));
+  private String escaped(String plain) {
+    return Markup.escape(NOT_XML.matcher(secrets.hideIn(plain)).replaceAll("?"));
   }
 }

@@ -10,6 +10,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.source.SourceRoots;
+import dev.redflag.text.Secrets;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +51,8 @@ public final class SarifReport {
    * @param sources where its source files are looked for
    */
   public static void write(Run run, SourceRoots sources, Writer to) throws IOException {
-    List<String> results = results(run, sources);
+    Secrets secrets = Secrets.ofThisJvm();
+    List<String> results = results(run, sources, secrets);
     JsonWriter out = new JsonWriter(to);
     out.setIndent("  ");
     out.setHtmlSafe(false);
@@ -70,7 +72,7 @@ public final class SarifReport {
           .value("redflag" + category + '/')
           .endObject();
     }
-    invocation(out, run, results.size());
+    invocation(out, run, results.size(), secrets);
     out.name("originalUriBaseIds").beginObject().name("SRCROOT").beginObject();
     out.name("description").beginObject().name("text").value("the root of the repository");
     out.endObject().endObject().endObject();
@@ -95,11 +97,11 @@ public final class SarifReport {
         .toList();
   }
 
-  private static List<String> results(Run run, SourceRoots sources) {
+  private static List<String> results(Run run, SourceRoots sources, Secrets secrets) {
     List<String> results = new ArrayList<>();
     long bytes = 0;
     for (Result listed : listed(run)) {
-      JsonObject tree = SarifResult.of(listed, sources);
+      JsonObject tree = SarifResult.of(listed, sources, secrets);
       String result = results.size() < INDENTED_RESULTS ? indented(tree) : tree.toString();
       bytes += result.getBytes(StandardCharsets.UTF_8).length;
       if (results.size() == MAX_RESULTS || bytes > MAX_RESULT_BYTES) {
@@ -116,7 +118,8 @@ public final class SarifReport {
     return text.replace("\n", "\n        ");
   }
 
-  private static void invocation(JsonWriter out, Run run, int written) throws IOException {
+  private static void invocation(JsonWriter out, Run run, int written, Secrets secrets)
+      throws IOException {
     List<Notice> notices =
         new ArrayList<>(run.notices().subList(0, Math.min(run.notices().size(), MAX_NOTICES)));
     int all = listed(run).size();
@@ -135,7 +138,9 @@ public final class SarifReport {
       out.name("toolExecutionNotifications").beginArray();
       for (Notice notice : notices) {
         out.beginObject().name("level").value(isError(notice) ? "error" : "warning");
-        out.name("message").jsonValue(SarifResult.message(notice.text()).toString()).endObject();
+        out.name("message")
+            .jsonValue(SarifResult.message(notice.text(), secrets).toString())
+            .endObject();
       }
       out.endArray();
     }

@@ -12,6 +12,7 @@ import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.Repository;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.Description;
+import dev.redflag.text.Secrets;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -36,14 +37,16 @@ final class SarifResult {
 
   private final Result result;
   private final SourceRoots sources;
+  private final Secrets secrets;
 
-  private SarifResult(Result result, SourceRoots sources) {
+  private SarifResult(Result result, SourceRoots sources, Secrets secrets) {
+    this.secrets = secrets;
     this.result = result;
     this.sources = sources;
   }
 
-  static JsonObject of(Result result, SourceRoots sources) {
-    return new SarifResult(result, sources).tree();
+  static JsonObject of(Result result, SourceRoots sources, Secrets secrets) {
+    return new SarifResult(result, sources, secrets).tree();
   }
 
   @SuppressWarnings("EnumOrdinal") // The report lists its rules in the order of the constants.
@@ -89,14 +92,14 @@ final class SarifResult {
         : "warning";
   }
 
-  private static JsonObject propertiesOf(Finding finding) {
+  private JsonObject propertiesOf(Finding finding) {
     JsonObject properties = new JsonObject();
     properties.addProperty("origin", finding.context().origin().key());
     if (finding.context().jar() != null) {
       properties.addProperty("jar", finding.context().jar());
     }
     JsonArray tests = new JsonArray();
-    finding.tests().forEach(tests::add);
+    finding.tests().stream().map(secrets::hideIn).forEach(tests::add);
     properties.add("tests", tests);
     return properties;
   }
@@ -205,7 +208,7 @@ final class SarifResult {
     return step;
   }
 
-  private static JsonObject location(String label, Frame frame, JsonObject physical) {
+  private JsonObject location(String label, Frame frame, JsonObject physical) {
     JsonObject location = new JsonObject();
     location.add("physicalLocation", physical);
     if (frame.method() != null) {
@@ -218,7 +221,7 @@ final class SarifResult {
     return location;
   }
 
-  private static JsonObject physical(String path, int line, @Nullable Excerpt excerpt) {
+  private JsonObject physical(String path, int line, @Nullable Excerpt excerpt) {
     JsonObject artifact = new JsonObject();
     artifact.addProperty("uri", uri(path));
     artifact.addProperty("uriBaseId", "SRCROOT");
@@ -228,21 +231,25 @@ final class SarifResult {
     physical.add("artifactLocation", artifact);
     physical.add("region", region);
     if (excerpt != null) {
-      region.add("snippet", plain(excerpt.text()));
+      region.add("snippet", plain(secrets.hideIn(excerpt.text())));
       JsonObject context = new JsonObject();
       context.addProperty("startLine", excerpt.first());
       context.addProperty("endLine", excerpt.first() + excerpt.lines().size() - 1);
-      context.add("snippet", plain(String.join("\n", excerpt.lines())));
+      context.add("snippet", plain(secrets.hideIn(String.join("\n", excerpt.lines()))));
       physical.add("contextRegion", context);
     }
     return physical;
   }
 
+  private JsonObject message(String text) {
+    return message(text, secrets);
+  }
+
   /**
    * Returns a message in which nothing is read as a link or a placeholder (SARIF 3.11.5, 3.11.6).
    */
-  static JsonObject message(String text) {
-    String line = Printable.of(text);
+  static JsonObject message(String text, Secrets secrets) {
+    String line = Printable.of(secrets.hideIn(text));
     String cut = line.length() > MAX_TEXT ? line.substring(0, MAX_TEXT) + "..." : line;
     return plain(
         cut.replace("\\", "\\\\")

@@ -2,6 +2,7 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Digest;
+import dev.redflag.text.Secrets;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -15,10 +16,16 @@ public final class DigestMarkdown {
   private static final Pattern WORD_WITH_MARKUP =
       Pattern.compile("\\S*?([\\\\`*_\\[\\]<>&#|~$@]|:[^\\s]|www\\.)\\S*");
 
+  private final Secrets secrets = Secrets.ofThisJvm();
+
   private DigestMarkdown() {}
 
   /** Returns the page, which starts with the verdict and the entries. */
   public static String of(String verdict, Digest digest) {
+    return new DigestMarkdown().pageOf(verdict, digest);
+  }
+
+  private String pageOf(String verdict, Digest digest) {
     StringBuilder out = new StringBuilder("## Redflag\n\n");
     out.append(verdict).append("\n\n").append(digest.heading()).append("\n\n");
     int number = 1;
@@ -44,7 +51,7 @@ public final class DigestMarkdown {
     return out.toString().stripTrailing() + '\n';
   }
 
-  private static void addList(String title, List<String> sentences, StringBuilder out) {
+  private void addList(String title, List<String> sentences, StringBuilder out) {
     if (!sentences.isEmpty()) {
       out.append("### ").append(title).append("\n\n");
       sentences.forEach(sentence -> out.append("- ").append(text(sentence)).append('\n'));
@@ -53,7 +60,7 @@ public final class DigestMarkdown {
   }
 
   /** Puts each word that could be markup into a code span. Sentences start with Redflag's words. */
-  private static String text(String sentence) {
+  private String text(String sentence) {
     StringBuilder out = new StringBuilder();
     for (String word : oneLine(sentence).split(" ", -1)) {
       out.append(WORD_WITH_MARKUP.matcher(word).matches() ? code(word) : word).append(' ');
@@ -61,7 +68,7 @@ public final class DigestMarkdown {
     return out.toString().strip();
   }
 
-  private static String code(String text) {
+  private String code(String text) {
     int longest =
         BACKTICKS.matcher(text).results().mapToInt(run -> run.group().length()).max().orElse(0);
     String fence = "`".repeat(longest + 1);
@@ -69,7 +76,7 @@ public final class DigestMarkdown {
     return fence + padding + oneLine(text) + padding + fence;
   }
 
-  private static String oneLine(String text) {
-    return Printable.of(text).replaceAll("\\s", " ");
+  private String oneLine(String text) {
+    return Printable.of(secrets.hideIn(text)).replaceAll("\\s", " ");
   }
 }

@@ -52,7 +52,11 @@ public final class CapturedOutput {
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = ring[(int) ((written - bytes.length + i) % MAX_BYTES)];
     }
-    List<String> lines = new String(bytes, Charset.defaultCharset()).lines().toList();
+    String text = new String(bytes, Charset.defaultCharset());
+    // The rest of a word that the ring has cut could be that of a secret, which no report would
+    // know.
+    List<String> lines =
+        (written > MAX_BYTES ? text.replaceFirst("^\\S+", "...") : text).lines().toList();
     return List.copyOf(lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
   }
 

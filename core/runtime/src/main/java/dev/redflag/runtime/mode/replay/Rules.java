@@ -51,9 +51,18 @@ public record Rules(
     return tolerated.contains(type) || tolerated.contains(ANY);
   }
 
-  /** Returns what identifies a thread across schedules: its id and the stem of its name. */
+  /**
+   * Returns what identifies a thread across schedules: its id, and a hash of the stem of its name.
+   * Schedule files hold the key, and a name may hold a secret.
+   */
   public static String keyOf(String id, Thread thread) {
-    return id + ':' + stemOf(thread.getName());
+    return id + '#' + Integer.toHexString(stemOf(thread.getName()).hashCode());
+  }
+
+  /** Returns true if a test must not leave a thread blocked. Older files hold the stem itself. */
+  public boolean requiresEndOf(String id, Thread thread) {
+    return mustEnd.contains(keyOf(id, thread))
+        || mustEnd.contains(id + ':' + stemOf(thread.getName()));
   }
 
   /** Returns a thread's name without the parts that differ between runs. */

@@ -13,7 +13,6 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who waits for what. Callers hold the scheduler's lock. */
@@ -98,7 +97,7 @@ final class Hangs {
   }
 
   /** Returns the failure of a test that has returned and has left threads blocked, if it has. */
-  static Ending.@Nullable Hang leftBehind(List<ProgramThread> threads, Set<String> mustEnd) {
+  static Ending.@Nullable Hang leftBehind(List<ProgramThread> threads, Rules rules) {
     List<Stuck> stuck = new ArrayList<>();
     for (ProgramThread thread : threads) {
       if (thread.isBystander()) {
@@ -107,7 +106,7 @@ final class Hangs {
         return null; // This thread will run again, and may wake the others.
       }
       Stuck state = describe(thread, threads);
-      if (state.step().site().project && mustEnd.contains(Rules.keyOf(thread.id, thread.thread))) {
+      if (state.step().site().project && rules.requiresEndOf(thread.id, thread.thread)) {
         stuck.add(withFrames(state, thread, stuck.size()));
       }
     }

@@ -158,7 +158,7 @@ public final class Referee {
   /** Ends a schedule in which no thread can run, if it need not wait for a deadline. */
   void beforeJump() {
     if (returned != null && !settings.isProgram()) {
-      Ending.Hang left = Hangs.leftBehind(roster.living, settings.rules().mustEnd());
+      Ending.Hang left = Hangs.leftBehind(roster.living, settings.rules());
       end(left == null ? new Ending.Passed() : left);
     } else if (returned != null && sinceReturn > JUMPS_AFTER_MAIN) {
       end(new Ending.Abandoned("threads that never end after main has returned"));
