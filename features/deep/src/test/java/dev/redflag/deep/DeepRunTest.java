@@ -167,7 +167,8 @@ class DeepRunTest {
       Path logs = Path.of(OptionReader.readSession(directory).get(Option.DEEP));
       Files.write(logs.resolve("deep-1.txt"), log);
       Files.writeString(
-          logs.resolve("record-1.json"), "{'properties': {}, 'directory': '/project'}");
+          logs.resolve("record-1.json"),
+          "{'environment': {}, 'properties': {}, 'directory': '/project'}");
       deep.execute(scanner);
       Run all = deep.addTo(NOTHING);
       answer = deep.answer(all, FailurePolicy.ALL, run -> run, "").text();
