@@ -933,7 +933,7 @@ public class Repairs {
     }
   }
 
-  // Fix: write the field before you send or hand over the object
+  // Fix: finish the object before you publish it
   public static class HandOver {
     private final BlockingQueue<Box> queue = new LinkedBlockingQueue<>();
 
@@ -965,6 +965,38 @@ public class Repairs {
             queue.add(box);
           },
           this::receive);
+    }
+  }
+
+  // Fix: set it after this field, and keep that flag volatile
+  public static class EarlyFlag {
+    private volatile boolean ready;
+    private String text;
+
+    void check() {
+      if (ready) {
+        assertEquals("done", text);
+      }
+    }
+
+    @Test
+    void before() {
+      both(
+          () -> {
+            ready = true;
+            text = "done";
+          },
+          this::check);
+    }
+
+    @Test
+    void after() {
+      both(
+          () -> {
+            text = "done";
+            ready = true;
+          },
+          this::check);
     }
   }
 

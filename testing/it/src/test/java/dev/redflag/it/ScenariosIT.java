@@ -73,7 +73,7 @@ class ScenariosIT {
 
   @ParameterizedTest
   @CsvSource({
-    "late, Fix: write the field before you send",
+    "late, Fix: finish the object before you publish it",
     "flag, Fix: make the field volatile.",
     "fixture, Fix: this Causes object is shared between threads",
     "180, same-value-write",

@@ -45,7 +45,7 @@ final class Causes {
           RaceClass.UNORDERED);
   private static final Set<String> NUMBERS = Set.of("I", "J", "S", "F", "D");
   private static final String WRITE_FIRST =
-      "write the field before you send or hand over the object, and leave the object to the receiver afterwards";
+      "finish the object before you publish it: write the field before you send or hand over the object, and leave the object to the receiver afterwards. With a volatile field, the reader could still see the unfinished object";
 
   private static final String KEEP_LOCAL =
       "each call resets this field, so its value belongs to that call; keep it in a local variable and pass it on, or hold one lock for the whole call";
@@ -179,11 +179,9 @@ final class Causes {
           finding,
           "the constructor lets another thread use the object before it has set this field; start the thread or register the object last, best after the constructor has returned");
     }
-    if (isWrittenAfterHandOver(race)) {
-      return withCause(
-          finding,
-          "the writer creates the object, and passes it on before it sets the field",
-          WRITE_FIRST);
+    Finding late = ofLateWrite(race, finding);
+    if (late != null) {
+      return late;
     }
     if (isResetByEachCall(race)) {
       return withFix(finding, KEEP_LOCAL);
@@ -298,16 +296,31 @@ final class Causes {
     return null;
   }
 
-  private boolean isWrittenAfterHandOver(RaceRecord race) {
+  /** Returns the finding with its cause if the write finishes what is published, or else null. */
+  private @Nullable Finding ofLateWrite(RaceRecord race, Finding finding) {
     AccessRecord write = race.current().write() ? race.current() : race.earlier();
     AccessRecord read = race.current().write() ? race.earlier() : race.current();
     Site site = write.site();
-    if (read.write() || site == null || site.field() == null || has(write, UPDATE)) {
-      return false;
-    }
     boolean isSignal = has(read, ENDS_LOOP) && !has(read, LEAVES);
-    PrecedingCode code = isSignal || "Z".equals(site.descriptor()) ? null : codeOf(site.frame());
-    return code != null && code.initializesAfterHandOver(site.field());
+    if (read.write()
+        || isSignal
+        || site == null
+        || site.field() == null
+        || has(write, UPDATE | AFTER_ZERO_TEST | AccessShape.CLOCK)) {
+      return null;
+    }
+    LateWrites late = new LateWrites(new ProgramCode(classes::classFile), write, site.field());
+    if (late.followsHandOver()) {
+      String reason = "the writer creates the object, and passes it on before it sets the field";
+      return withFix(finding.withClass(RaceClass.UNORDERED, reason), WRITE_FIRST);
+    }
+    String flag = late.flagBefore(read);
+    return flag == null
+        ? null
+        : withFix(
+            finding.withClass(RaceClass.UNORDERED, null),
+            "the writer sets the flag %s too early; set it after this field, and keep that flag volatile or under a lock"
+                .formatted(flag));
   }
 
   /**

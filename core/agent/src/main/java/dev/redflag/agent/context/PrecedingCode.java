@@ -1,13 +1,10 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.context.ProgramCode.Operand;
-import dev.redflag.instrument.flow.ValueSources;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -38,45 +35,14 @@ final class PrecedingCode {
   boolean endsWithSleep() {
     AbstractInsnNode line = onLine.get(0);
     for (AbstractInsnNode at = line.getPrevious(); at != null; at = at.getPrevious()) {
-      if (at instanceof MethodInsnNode call && WAITS.contains(call.name)) {
+      if (at instanceof MethodInsnNode call && isWait(call)) {
         return call.name.startsWith("sleep") && code.endOfLoopAround(line, null) < 0;
       }
     }
     return false;
   }
 
-  /**
-   * Returns true if the line sets a field of an object that the method has created and already
-   * passed on, without a wait in between. Such a write is meant to be part of the object's set-up.
-   */
-  boolean initializesAfterHandOver(String field) {
-    return onLine.stream()
-        .anyMatch(store -> isStore(store, field) && isLate(store, code.sources()));
-  }
-
-  private boolean isLate(AbstractInsnNode store, ValueSources sources) {
-    AbstractInsnNode creation = sources.onlyProducer(store, 1);
-    if (creation == null
-        || creation.getOpcode() != Opcodes.NEW
-        || code.endOfLoopAround(store, creation) >= 0) {
-      return false;
-    }
-    for (AbstractInsnNode at = store.getPrevious(); at != null; at = at.getPrevious()) {
-      if (at instanceof MethodInsnNode call && WAITS.contains(call.name)) {
-        return false;
-      }
-      for (int depth = 0; depth < ProgramCode.passedOperands(at); depth++) {
-        if (sources.operand(at, depth).contains(creation)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static boolean isStore(AbstractInsnNode instruction, String field) {
-    return instruction instanceof FieldInsnNode access
-        && access.getOpcode() == Opcodes.PUTFIELD
-        && access.name.equals(field);
+  static boolean isWait(MethodInsnNode call) {
+    return WAITS.contains(call.name);
   }
 }
