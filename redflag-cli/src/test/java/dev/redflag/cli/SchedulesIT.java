@@ -199,7 +199,7 @@ class SchedulesIT {
         .containsExactlyInAnyOrder(
             "Dot, Shape",
             "Left, Right",
-            "java.lang.Object, Driver",
+            "programs.Initializers.REGISTRY, Driver",
             "Joiner, the result of a task",
             "Loader, the result of a task");
   }

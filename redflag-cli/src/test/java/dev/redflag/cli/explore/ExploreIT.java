@@ -146,6 +146,7 @@ class ExploreIT {
     Files.copy(Exploring.SOURCES.resolve("Bugs.java"), directory.resolve("Bugs.java"));
     Outcome outcome = user.explore("--seed 1", "Bugs.java lockOrder");
     assertStatus(outcome, 66);
-    assertThat(outcome.stderr()).contains("waits for the monitor of a java.lang.Object, which");
+    assertThat(outcome.stderr())
+        .contains("waits for the monitor of a java.lang.Object in Bugs.LOCK, which");
   }
 }

@@ -46,7 +46,7 @@ class KindsOfBugIT {
           """
           DeadlockWithHeartbeat timer    | in a deadlock                            | ''
           DeadlockWithHeartbeat acceptor | in a deadlock                            | ''
-          Endless lockCycle              | waits for a ReentrantLock, which         | ''
+          Endless lockCycle              | waits for a ReentrantLock #1, which      | ''
           Endless spin                   | a loop never ends                        | ''
           Endless livelock               | a loop never ends                        | ''
           Endless countingPoll           | a loop never ends                        | ''

@@ -50,7 +50,7 @@ class StoriesIT {
             "at Stories.deadlock(",
             "holds the monitor of the class Stories, taken at Stories.book(",
             "at Stories.audit(",
-            "holds a ReentrantLock, taken at Stories.audit(");
+            "holds a ReentrantLock in Stories.LEDGER, taken at Stories.audit(");
   }
 
   @Test

@@ -89,6 +89,7 @@ public final class FindingContexts {
   public synchronized Finding attribute(RaceRecord record, Finding finding) {
     try {
       Finding explained = causes.explain(record, withScope(jdkMisuse.attribute(record, finding)));
+      explained = NamedDeadlock.of(explained, new LockFields(new ProgramCode(classes::classFile)));
       return new UserNames(classes)
           .apply(new GeneratedState(classes).attribute(record, withRoot(record, explained)));
     } catch (RuntimeException | LinkageError | StackOverflowError e) {

@@ -11,6 +11,9 @@ import dev.redflag.text.Plural;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds and names the findings that have evidence: predictions, deadlocks and check-then-acts. */
 @NullMarked
 public final class ScheduleFindings {
+  /** The name of a lock that is an object: its class and its identity hash. */
+  private static final Pattern LOCK = Pattern.compile("\\S+@[0-9a-f]+");
+
   private ScheduleFindings() {}
 
   /** Completes the finding that a record would be if it were an observed race. */
@@ -67,6 +73,57 @@ public final class ScheduleFindings {
         Kind.DEADLOCK,
         confidence,
         RaceClass.LOCK_ORDER);
+  }
+
+  /**
+   * Returns a deadlock whose locks are named by their fields. Its id stays.
+   *
+   * @param fields by the name of a lock, the field that holds it, if that is known
+   */
+  public static Finding withLockFields(Finding f, List<Step> steps, Map<String, String> fields) {
+    UnaryOperator<String> named =
+        text ->
+            LOCK.matcher(text)
+                .replaceAll(
+                    lock -> {
+                      String field = fields.get(lock.group());
+                      return field == null ? "$0" : "$0 in " + Matcher.quoteReplacement(field);
+                    });
+    Evidence seen = Evidence.of(f);
+    Evidence evidence =
+        new Evidence(
+            seen.witness().stream().map(named).toList(),
+            steps.stream()
+                .map(s -> new Step(s.role(), s.thread(), named.apply(s.subject()), s.stack()))
+                .toList(),
+            seen.fix(),
+            seen.note(),
+            seen.harm());
+    Stream<String> locks =
+        steps.stream().map(step -> fields.getOrDefault(step.subject(), lockClass(step.subject())));
+    return as(
+        f.withContext(f.context().withEvidence(evidence)),
+        f.id(),
+        f.raceClass() == RaceClass.LOCK_ORDER ? sorted(locks, ", ") : f.variable(),
+        Kind.DEADLOCK,
+        f.confidence(),
+        f.raceClass());
+  }
+
+  /** Returns the locks of a cycle, of which each is held while the next is wanted, or nothing. */
+  public static List<String> cycleOf(Finding finding) {
+    Map<String, String> next = new LinkedHashMap<>();
+    List<Step> holds = Evidence.of(finding).steps(Role.HOLDS);
+    List<Step> wants = Evidence.of(finding).steps(Role.WANTS);
+    for (int i = 0; i < Math.min(holds.size(), wants.size()); i++) {
+      next.put(holds.get(i).subject(), wants.get(i).subject());
+    }
+    return (finding.raceClass() != RaceClass.LOCK_ORDER || next.isEmpty())
+        ? List.of()
+        : Stream.iterate(holds.get(0).subject(), next::containsKey, next::get)
+            .limit(next.size() + 1L)
+            .map(lock -> lock.replaceFirst("^[^@ ]*\\.(?=[^.]*@)", ""))
+            .toList();
   }
 
   private static boolean wantsCarrier(Step step) {

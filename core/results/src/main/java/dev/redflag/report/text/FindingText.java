@@ -14,6 +14,7 @@ import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
 import dev.redflag.text.Plural;
 import java.util.ArrayList;
@@ -213,6 +214,10 @@ public final class FindingText {
             + (possible ? "POSSIBLE " : "")
             + finding.kind().noun().toUpperCase(Locale.ROOT));
     line((deadlock ? "Locks: " : "Container: ") + finding.variable());
+    List<String> cycle = ScheduleFindings.cycleOf(finding);
+    if (!cycle.isEmpty()) {
+      line("Cycle: " + String.join(" -> ", cycle));
+    }
     line("Confidence: " + confidence());
     context();
     for (Map.Entry<String, Evidence.Step> shown : Evidence.of(finding).foldedSteps()) {

@@ -29,11 +29,15 @@ public record Diagnosis(
 
   private static final int MAX_MESSAGE = 300;
 
-  /** Describes a schedule that has failed. */
+  /** Describes a schedule that has failed, without reading the program's code. */
   public static Diagnosis of(String subject, Outcome outcome) {
+    return of(subject, outcome, HangLocks.UNNAMED);
+  }
+
+  static Diagnosis of(String subject, Outcome outcome, HangLocks locks) {
     ThreadNames names = new ThreadNames(outcome.threads());
     if (outcome.ending() instanceof Ending.Thrown thrown) {
-      return ofException(subject, thrown, hangBehind(outcome), names);
+      return ofException(subject, thrown, hangBehind(outcome), names, locks);
     } else if (outcome.ending() instanceof Ending.Exited exit) {
       return new Diagnosis(
           FindingId.hash(subject, "exit", Integer.toString(exit.status())),
@@ -43,7 +47,7 @@ public record Diagnosis(
           exit.point().location,
           List.of());
     }
-    return HangText.diagnose(subject, (Ending.Hang) outcome.ending(), names);
+    return HangText.diagnose(subject, (Ending.Hang) outcome.ending(), names, locks);
   }
 
   /** Returns true if another schedule has failed in the same way, at the same line. */
@@ -83,7 +87,11 @@ public record Diagnosis(
   }
 
   private static Diagnosis ofException(
-      String subject, Ending.Thrown thrown, Ending.@Nullable Hang blocked, ThreadNames names) {
+      String subject,
+      Ending.Thrown thrown,
+      Ending.@Nullable Hang blocked,
+      ThreadNames names,
+      HangLocks locks) {
     List<String> details = new ArrayList<>();
     String location = "";
     List<Throwable> causes = causesOf(thrown);
@@ -100,7 +108,7 @@ public record Diagnosis(
     }
     if (blocked != null) {
       details.add("When its last wait timed out, no other thread could continue:");
-      HangText.linesOf(blocked.threads(), names).forEach(line -> details.add("  " + line));
+      HangText.linesOf(blocked, names, locks).forEach(line -> details.add("  " + line));
     }
     String method = Frames.method(location);
     String place =

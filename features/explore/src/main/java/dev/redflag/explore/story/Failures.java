@@ -37,7 +37,9 @@ public final class Failures {
    */
   public static Failure describe(
       String subject, Outcome outcome, List<String> output, List<Integer> decisiveSteps) {
-    Diagnosis diagnosis = Diagnosis.of(subject, outcome);
+    Ending.Hang hang = Diagnosis.hangBehind(outcome);
+    HangLocks locks = HangLocks.of(hang);
+    Diagnosis diagnosis = Diagnosis.of(subject, outcome, locks);
     Trace trace = outcome.trace();
     ThreadNames names = new ThreadNames(outcome.threads());
     Lateness late = isJoinDeadlock(outcome) ? null : Lateness.of(trace);
@@ -55,8 +57,8 @@ public final class Failures {
     notes.addAll(StaleText.notesOf(trace.staleReads()));
     List<Interruption> interruptions = Interruption.allOf(trace, decisiveSteps);
     // A schedule that needs more than an order of threads has the fix for that need.
-    String fix = notes.isEmpty() ? new Fixes(outcome, names).fixOf(interruptions) : null;
-    notes.addAll(LibrarySteps.linesOf(interruptions, names));
+    String fix = notes.isEmpty() ? new Fixes(outcome, names, locks).fixOf(interruptions) : null;
+    notes.addAll(LibrarySteps.linesOf(interruptions, hang, names));
     if (fix != null) {
       notes.add(Failure.FIX + fix + ".");
     }

@@ -8,6 +8,7 @@ import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Ending.Stuck;
 import dev.redflag.explore.runtime.schedule.Initializers;
 import dev.redflag.explore.runtime.schedule.Outcome;
+import dev.redflag.explore.runtime.schedule.Trace;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.replay.Operation;
 import java.util.Comparator;
@@ -15,11 +16,15 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The advice for a failure that has a known shape, and needs nothing but an order of threads. */
-record Fixes(Outcome outcome, ThreadNames names) {
+record Fixes(Outcome outcome, ThreadNames names, HangLocks locks) {
+  private static final int MAX_SWITCHES = 5;
+
   private static final Pattern GETTER =
       Pattern.compile(".*\\.(get(?!And)|is|has|contains|size|peek|can)\\w*");
 
@@ -32,10 +37,11 @@ record Fixes(Outcome outcome, ThreadNames names) {
     return Stream.of(
             Stream.ofNullable(ofHang),
             Diagnosis.causesOf(outcome.ending()).stream().map(Fixes::ofChangedCollection),
-            interruptions.stream().map(this::ofCheckThenAct),
+            interruptions.stream().map(this::ofDecisiveCheck),
             interruptions.stream().map(Fixes::ofRace),
             Stream.ofNullable(ofLastRead()),
-            interruptions.stream().map(this::ofTwoSections))
+            interruptions.stream().map(this::ofTwoSections),
+            Stream.ofNullable(ofCheckThenWrite()))
         .flatMap(fixes -> fixes)
         .filter(Objects::nonNull)
         .findFirst()
@@ -54,9 +60,10 @@ record Fixes(Outcome outcome, ThreadNames names) {
       if (threads.stream().noneMatch(t -> takesOwnLock(t.step()))) {
         return ofLibraryLocks();
       }
-      return threads.stream().map(t -> t.step().point().location).distinct().count() == 1
+      return haveOppositeRoles(threads)
           ? "the threads take the same locks in opposite roles. Order the locks by a unique key, such as an id, and always take the lower one first"
-          : "take these locks in the same order on every path, or release one before you take the next";
+          : threads.stream().map(t -> orderOf(t, threads)).collect(Collectors.joining())
+              + "take these locks in the same order on every path, or release one before you take the next";
     } else if (hang.cause() == Ending.Cause.LEFT_BEHIND) {
       return "other schedules end this thread. Check that its signal to stop cannot be lost";
     }
@@ -68,7 +75,36 @@ record Fixes(Outcome outcome, ThreadNames names) {
         .orElseGet(() -> ofWaitUnderLock(threads));
   }
 
-  private static boolean takesLock(Decision step) {
+  /** Returns true if one line, or one field of several instances, stands for all the locks. */
+  private boolean haveOppositeRoles(List<Stuck> cycle) {
+    String field = locks.fieldOf(cycle.get(0).awaited());
+    return cycle.stream().map(locks::chosenAt).distinct().count() == 1
+        || (field != null
+            && cycle.stream().allMatch(t -> field.equals(locks.fieldOf(t.awaited()))));
+  }
+
+  /** Returns the clause that says in which order a thread takes its two locks of a cycle. */
+  private String orderOf(Stuck thread, List<Stuck> cycle) {
+    return thread.locks().stream()
+        .filter(held -> HangLocks.isAwaited(held, cycle))
+        .findFirst()
+        .map(
+            held ->
+                "%s takes %s%s before %s%s; "
+                    .formatted(
+                        names.quoted(thread.step().thread()),
+                        shortNameOf(held.awaitedAs()),
+                        FailureText.at(locks.chosenAt(held)),
+                        shortNameOf(thread.awaited()),
+                        FailureText.at(locks.chosenAt(thread))))
+        .orElse("");
+  }
+
+  private String shortNameOf(@Nullable Object lock) {
+    return Objects.requireNonNullElse(locks.fieldOf(lock), locks.nameOf(lock));
+  }
+
+  static boolean takesLock(Decision step) {
     return step.point().operation == Operation.LOCK
         || (step.point().operation == Operation.CALL
             && LOCKING.matcher(step.point().method).matches());
@@ -130,17 +166,36 @@ record Fixes(Outcome outcome, ThreadNames names) {
         : null;
   }
 
+  /** A thread that has already acted on its check is the victim of another thread's stale one. */
+  private @Nullable String ofDecisiveCheck(Interruption at) {
+    String fix = ofCheckThenAct(at);
+    return (fix == null || isCheck(at.step(at.before().get(at.before().size() - 1))))
+        ? fix
+        : Objects.requireNonNullElse(ofCheckThenWrite(), fix);
+  }
+
+  /** Looks among the last preemptions for one between a check and a write of the same variable. */
+  private @Nullable String ofCheckThenWrite() {
+    Trace trace = outcome.trace();
+    List<Integer> switches =
+        IntStream.iterate(trace.steps().size() - 1, i -> i > 0, i -> i - 1)
+            .filter(trace::preempts)
+            .limit(MAX_SWITCHES)
+            .boxed()
+            .toList();
+    return Interruption.allOf(trace, switches).stream()
+        .filter(Fixes::writesWhatItHasChecked)
+        .flatMap(at -> Stream.ofNullable(ofCheckThenAct(at)))
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Looks for a check whose result another thread makes obsolete before the next step. */
   private @Nullable String ofCheckThenAct(Interruption at) {
     for (int i = at.before().size() - 1; i >= 0 && !at.after().isEmpty(); i--) {
       Decision check = at.step(at.before().get(i));
       Decision act = at.step(at.after().get(0));
-      Decision change =
-          at.conflictsWith(at.before().get(i)).stream()
-              .map(at::step)
-              .filter(step -> !isCheck(step))
-              .findFirst()
-              .orElse(null);
+      Decision change = changeOf(at, at.before().get(i));
       if (change != null && isCheck(check)) {
         String cause =
             "%s changes%s what the check%s has seen, before the step%s. "
@@ -152,6 +207,40 @@ record Fixes(Outcome outcome, ThreadNames names) {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns the step of another thread that has made a check obsolete. Of several stores, only the
+   * last one lasts. A call that returns false has changed nothing.
+   */
+  private static @Nullable Decision changeOf(Interruption at, int check) {
+    List<Decision> changes =
+        at.conflictsWith(check).stream()
+            .filter(other -> !isCheck(at.step(other)) && !hasFailed(at, other))
+            .map(at::step)
+            .toList();
+    Decision last = changes.isEmpty() ? null : changes.get(changes.size() - 1);
+    return (last == null
+            || last.operation() == Operation.WRITE
+            || last.point().method.equals("set"))
+        ? last
+        : changes.stream()
+            .filter(call -> !call.point().method.equals("clear"))
+            .findFirst()
+            .orElse(last);
+  }
+
+  private static boolean hasFailed(Interruption at, int call) {
+    return "false".equals(at.trace().value(call))
+        && !at.step(call).point().method.startsWith("getAnd");
+  }
+
+  private static boolean writesWhatItHasChecked(Interruption at) {
+    return !at.before().isEmpty()
+        && !at.after().isEmpty()
+        && isCheck(at.step(at.before().get(at.before().size() - 1)))
+        && !isCheck(at.step(at.after().get(0)))
+        && at.usesSameObject(at.before().get(at.before().size() - 1), at.after().get(0));
   }
 
   /** Looks for a lock that another thread takes before the preempted one takes it again. */

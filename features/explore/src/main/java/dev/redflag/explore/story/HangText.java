@@ -31,7 +31,7 @@ final class HangText {
 
   private HangText() {}
 
-  static Diagnosis diagnose(String subject, Ending.Hang hang, ThreadNames names) {
+  static Diagnosis diagnose(String subject, Ending.Hang hang, ThreadNames names, HangLocks locks) {
     String location = "";
     for (Stuck thread : hang.threads()) {
       String at = thread.step().location();
@@ -39,28 +39,28 @@ final class HangText {
     }
     String id = FindingId.hash(subject, "hang", fingerprintOf(hang));
     return new Diagnosis(
-        id,
-        Failure.Kind.HANG,
-        "",
-        messageOf(hang, names),
-        location,
-        linesOf(hang.threads(), names));
+        id, Failure.Kind.HANG, "", messageOf(hang, names), location, linesOf(hang, names, locks));
   }
 
   /** Returns what each thread waits for, where it waits, and what it holds. */
-  static List<String> linesOf(List<Stuck> threads, ThreadNames names) {
+  static List<String> linesOf(Ending.Hang hang, ThreadNames names, HangLocks locks) {
+    List<Stuck> threads = hang.threads();
+    boolean isCycle = hang.cause() == Ending.Cause.CYCLE || joinsUnderLock(hang, names);
     List<String> lines = new ArrayList<>();
     Set<List<String>> states = new HashSet<>();
     int shown = 0;
     for (Stuck thread : threads) {
-      String state = stateOf(thread, names) + pinOf(thread);
+      String state = stateOf(thread, names, locks) + pinOf(thread);
       boolean isNew = states.add(List.of(state, thread.step().location()));
       // Each reason for pinning is named, because all of them together are the cause.
       if (shown < MAX_THREADS || (isNew && thread.carrier().isPinned())) {
         shown++;
         lines.add(names.quoted(thread.step().thread()) + " " + state);
         framesOf(thread).forEach(frame -> lines.add("    at " + frame));
-        thread.locks().forEach(held -> lines.add("    " + describe(held)));
+        for (LockSites.Held held : thread.locks()) {
+          boolean isPart = isCycle && HangLocks.isAwaited(held, threads);
+          lines.add("    " + describe(held, locks) + (isPart ? "  <-- in the cycle" : ""));
+        }
       }
     }
     if (threads.size() > shown) {
@@ -89,14 +89,14 @@ final class HangText {
     return shown.isEmpty() ? List.of(at.isEmpty() ? "a location in the JDK" : at) : shown;
   }
 
-  private static String describe(LockSites.Held held) {
-    boolean inLibrary = !held.point().project && held.call().project;
+  private static String describe(LockSites.Held held, HangLocks locks) {
+    String chosen = locks.chosenAt(held);
     return "holds "
         + (held.isMonitor() ? "the monitor of " : "")
-        + typeOf(held.lock())
+        + locks.nameOf(held.awaitedAs())
         + ", taken at "
         + held.point().location
-        + (inLibrary ? " for " + held.call().location : "");
+        + (chosen.equals(held.point().location) ? "" : " for " + chosen);
   }
 
   /**
@@ -188,7 +188,7 @@ final class HangText {
     return false;
   }
 
-  private static String stateOf(Stuck thread, ThreadNames names) {
+  private static String stateOf(Stuck thread, ThreadNames names, HangLocks locks) {
     Object awaited = thread.awaited();
     Thread owner = thread.owner();
     if (thread.kind() == Stuck.Kind.LOOP) {
@@ -206,11 +206,11 @@ final class HangText {
     }
     String what = thread.kind() == Stuck.Kind.MONITOR ? "the monitor of " : "";
     if (owner == null) {
-      return awaited == null ? "is parked" : "waits for " + what + typeOf(awaited);
+      return awaited == null ? "is parked" : "waits for " + what + locks.nameOf(awaited);
     }
     return "waits for "
         + what
-        + typeOf(awaited)
+        + locks.nameOf(awaited)
         + ", which "
         + names.quoted(owner)
         + (thread.ownerEnded() ? " did not release before it ended" : " holds");
@@ -226,7 +226,7 @@ final class HangText {
     };
   }
 
-  private static String typeOf(@Nullable Object object) {
+  static String typeOf(@Nullable Object object) {
     if (object instanceof Class<?> type) {
       return "the class " + type.getName();
     }

@@ -27,12 +27,18 @@ public final class LockSites {
    * @param point the instruction that took it
    * @param call the call that project code was making then
    */
-  public record Held(Object lock, boolean isMonitor, Point point, Point call) {}
+  public record Held(Object lock, boolean isMonitor, Point point, Point call) {
+    /** Returns the object for which another thread waits if it wants this lock. */
+    public Object awaitedAs() {
+      return isMonitor ? lock : syncOf(lock);
+    }
+  }
 
   private static final class Entry extends WeakReference<Object> {
     final boolean isMonitor;
     Point point = Point.NONE;
     Point call = Point.NONE;
+    long number;
 
     Entry(Object lock, boolean isMonitor) {
       super(lock);
@@ -41,6 +47,7 @@ public final class LockSites {
   }
 
   private final @Nullable Entry[] entries = new Entry[MAX_LOCKS];
+  private long acquisitions;
 
   /** Notes a call that the thread is about to make, if it may take a lock. */
   public void onCall(ProgramThread me, Object receiver, Point point) {
@@ -78,16 +85,23 @@ public final class LockSites {
     if (found != null) {
       found.point = point;
       found.call = me.call;
+      found.number = ++acquisitions;
     }
   }
 
-  /** Returns the locks that the thread holds now. */
+  /** Returns the locks that the thread holds now, in the order in which it took them. */
   public List<Held> heldBy(ProgramThread thread) {
     List<Held> held = new ArrayList<>();
+    List<Long> numbers = new ArrayList<>();
     for (Entry entry : entries) {
       Object lock = entry == null ? null : entry.get();
       if (entry != null && lock != null && holds(thread, lock, entry.isMonitor)) {
-        held.add(new Held(lock, entry.isMonitor, entry.point, entry.call));
+        int at = 0;
+        while (at < numbers.size() && numbers.get(at) < entry.number) {
+          at++;
+        }
+        numbers.add(at, entry.number);
+        held.add(at, new Held(lock, entry.isMonitor, entry.point, entry.call));
       }
     }
     return held;
@@ -101,8 +115,10 @@ public final class LockSites {
     if (isMonitor) {
       return thread.owns(lock);
     }
-    Object sync =
-        Memory.U.getReference(lock, REENTRANT.isInstance(lock) ? REENTRANT_SYNC : WRITE_SYNC);
-    return Memory.U.getReference(sync, OWNER) == thread.thread;
+    return Memory.U.getReference(syncOf(lock), OWNER) == thread.thread;
+  }
+
+  private static Object syncOf(Object lock) {
+    return Memory.U.getReference(lock, REENTRANT.isInstance(lock) ? REENTRANT_SYNC : WRITE_SYNC);
   }
 }
