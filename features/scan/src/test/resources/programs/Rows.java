@@ -33,6 +33,95 @@ public class Rows {
     }
   }
 
+  @interface Modifying {
+    boolean clearAutomatically() default false;
+  }
+
+  interface EntityManager {
+    void detach(Object entity);
+  }
+
+  @Entity
+  static class Song {
+    int cleared, detached, neverFlushed;
+    int savedAgain; // candidate: lost-update
+    int loadedAgain; // candidate: lost-update
+    int stillManaged; // candidate: lost-update
+    int otherDetached; // candidate: lost-update
+
+    void play() {
+      detached++;
+    }
+  }
+
+  interface Songs {
+    Song find();
+
+    void save(Object entity);
+
+    @Modifying(clearAutomatically = true)
+    void countAndClear();
+
+    @Modifying
+    void count();
+  }
+
+  public static class Player {
+    Songs songs;
+    EntityManager entities;
+
+    @PostMapping
+    public void afterClearing() {
+      Song song = songs.find();
+      songs.countAndClear();
+      song.cleared++;
+      songs.save(new Form());
+    }
+
+    @PostMapping
+    public void afterDetaching() {
+      Song song = songs.find();
+      entities.detach(song);
+      song.play();
+    }
+
+    @PostMapping
+    public int onlyForTheResponse() {
+      Song song = songs.find();
+      songs.count();
+      return ++song.neverFlushed;
+    }
+
+    @PostMapping
+    public void saving() {
+      Song song = songs.find();
+      songs.countAndClear();
+      song.savedAgain++;
+      songs.save(song);
+    }
+
+    @PostMapping
+    public void loading() {
+      songs.countAndClear();
+      songs.find().loadedAgain++;
+    }
+
+    @PostMapping
+    public void flushing() {
+      Song song = songs.find();
+      songs.count();
+      song.stillManaged++;
+      songs.save(new Form());
+    }
+
+    @PostMapping
+    public void detachingAnother(Song other) {
+      Song song = songs.find();
+      entities.detach(other);
+      song.otherDetached++;
+    }
+  }
+
   @Entity
   static class Purse {
     @Version int version;

@@ -73,6 +73,7 @@ final class StoredCounters {
   private void follow(ScannedMethod handler) {
     Map<ScannedField, CallTrace> counters = new LinkedHashMap<>();
     Set<String> updated = new HashSet<>();
+    boolean saves = false;
     Set<ScannedMethod> seen = new HashSet<>(Set.of(handler));
     Deque<Call> left = new ArrayDeque<>(List.of(new Call(handler, null)));
     while (!left.isEmpty()) {
@@ -86,6 +87,7 @@ final class StoredCounters {
         if (trace.locks() || isOnNewObject(method, step)) {
           continue;
         }
+        saves |= DetachedEntities.saves(method, step);
         if (isUpdateByMapper(step)) {
           Stream.of(Type.getArgumentTypes(step.symbol().descriptor()))
               .forEach(row -> updated.add(row.getInternalName()));
@@ -104,6 +106,9 @@ final class StoredCounters {
     counters
         .entrySet()
         .removeIf(counter -> !isStored(counter.getValue().step().symbol().owner(), updated));
+    if (!saves) {
+      counters.values().removeIf(new DetachedEntities(code)::isDetachedAt);
+    }
     counters.forEach((field, trace) -> add(field, use(field, trace), canRehearse(trace)));
   }
 
