@@ -270,4 +270,17 @@ class SessionCommandsTest {
       assertThat(Path.of("../docs/patterns/" + c.key() + ".md")).exists();
     }
   }
+
+  @Test
+  void aMergedReportSaysWhichRunAWarningIsAbout() {
+    Path stored = Path.of("src/test/resources/compat");
+    Path deep = stored.resolve("0.9.0/deep.json");
+
+    redflag("report", "--out", folder.resolve("out"), deep, stored.resolve("0.4.0/run.json"));
+
+    assertThat(folder.resolve("out/index.html"))
+        .content()
+        .contains("only in " + deep + ": no exploration", "explored 84 schedules")
+        .doesNotContain("Note: no exploration");
+  }
 }

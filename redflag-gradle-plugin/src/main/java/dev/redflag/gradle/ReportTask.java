@@ -68,7 +68,11 @@ public abstract class ReportTask extends ResultsTask {
               directory.resolve(DeepBuild.KEPT).resolve("index.html").toUri());
       return;
     }
-    Path page = result.writeReport(directory, roots, root);
+    List<GradleSuite> suites = new ArrayList<>();
+    getScheduled()
+        .get()
+        .forEach((results, task) -> suites.add(getRunning().get().suiteOf(task, results.toPath())));
+    Path page = result.writeReport(directory, roots, root, suites);
     if (result.isEmpty()) {
       getLogger().lifecycle("{}", result.withoutTests(page.toUri()));
       return;

@@ -114,14 +114,7 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
       runs.add(run);
     }
     if (ofTask.deep()) {
-      deepSearch(ofTask)
-          .add(
-              new GradleSuite(
-                  task,
-                  run.directory(),
-                  getParameters().getCommand().get(),
-                  getParameters().getTestFilters().get(),
-                  mayPublish()));
+      deepSearch(ofTask).add(suiteOf(task, run.directory()));
       interim.writeRegularly(this::close);
     }
     interim.watch(run.directory());
@@ -146,6 +139,16 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
     List<String> words = new ArrayList<>(getParameters().getCommand().get());
     words.add(1, task);
     return ShellWords.join(words);
+  }
+
+  /** Returns the tests of a task, given the directory of its results. */
+  GradleSuite suiteOf(String task, Path directory) {
+    return new GradleSuite(
+        task,
+        directory,
+        getParameters().getCommand().get(),
+        getParameters().getTestFilters().get(),
+        mayPublish());
   }
 
   /** Returns the deep search, and starts it on the first call. */

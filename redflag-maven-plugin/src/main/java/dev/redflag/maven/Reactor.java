@@ -223,7 +223,17 @@ final class Reactor {
 
   /** Writes the report of all modules into the top-level project, and returns its first page. */
   synchronized Path writeReport(BuildResult result) throws BuildException {
-    return result.writeReport(outputOf(Modules.top(session)), sourceRoots(), rootDirectory());
+    List<MavenSuite> suites = new ArrayList<>();
+    for (MavenProject module : session.getProjects()) {
+      for (TestRun run : runsOf(module)) {
+        boolean isFailsafe = String.valueOf(run.directory().getFileName()).contains("failsafe");
+        TestExecutions.Runner runner =
+            isFailsafe ? TestExecutions.Runner.FAILSAFE : TestExecutions.Runner.SUREFIRE;
+        suites.add(new MavenSuite(session, module, runner, run.directory()));
+      }
+    }
+    return result.writeReport(
+        outputOf(Modules.top(session)), sourceRoots(), rootDirectory(), suites);
   }
 
   private List<Path> sourceRoots() {
@@ -250,7 +260,9 @@ final class Reactor {
   private synchronized void writeInterim() {
     try {
       if (options != null) {
-        writeReport(result(options).unfinished());
+        result(options)
+            .unfinished()
+            .writeReport(outputOf(Modules.top(session)), sourceRoots(), rootDirectory());
       }
     } catch (BuildException e) {
       log.debug("Redflag cannot write an interim report: " + e.getMessage());

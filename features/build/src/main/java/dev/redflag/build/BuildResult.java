@@ -11,6 +11,7 @@ import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
 import dev.redflag.analysis.suppress.Baseline;
+import dev.redflag.deep.TestSuite;
 import dev.redflag.deep.agent.TestPlan;
 import dev.redflag.report.Version;
 import dev.redflag.report.folder.ReportFolder;
@@ -33,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,9 +121,9 @@ public final class BuildResult {
     Digest digest =
         deep.run()
             .answer(reportedRun(), options.policy(), options.suppressions()::applyTo, scanCommand);
-    writeReport(directory, digest, sourceRoots, project);
+    writeReport(directory, digest, Map.of(), sourceRoots, project);
     Path file =
-        writeReport(directory.resolve(DeepBuild.KEPT), digest, sourceRoots, project)
+        writeReport(directory.resolve(DeepBuild.KEPT), digest, Map.of(), sourceRoots, project)
             .resolveSibling("answer.txt");
     try {
       Files.writeString(
@@ -277,17 +279,34 @@ public final class BuildResult {
    */
   public Path writeReport(Path directory, List<Path> sourceRoots, Path project)
       throws BuildException {
-    return writeReport(directory, null, sourceRoots, project);
+    return writeReport(directory, null, Map.of(), sourceRoots, project);
+  }
+
+  /** Writes the report, with a command for each result that one of these suites has found. */
+  public Path writeReport(
+      Path directory, List<Path> sourceRoots, Path project, List<? extends TestSuite> suites)
+      throws BuildException {
+    Map<String, String> commands = run.results().isEmpty() ? Map.of() : RepeatCommands.of(suites);
+    return writeReport(directory, null, commands, sourceRoots, project);
   }
 
   private Path writeReport(
-      Path directory, @Nullable Digest digest, List<Path> sourceRoots, Path project)
+      Path directory,
+      @Nullable Digest digest,
+      Map<String, String> commands,
+      List<Path> sourceRoots,
+      Path project)
       throws BuildException {
     try {
       List<Path> roots = sourceRoots.stream().filter(Files::isDirectory).distinct().toList();
       keepSchedules(run, options);
       ReportFolder.write(
-          reportedRun(), digest, options.policy(), SourceRoots.of(roots, project), directory);
+          reportedRun(),
+          digest,
+          commands,
+          options.policy(),
+          SourceRoots.of(roots, project),
+          directory);
       boolean partial =
           isBlank() || run.notices().stream().anyMatch(n -> n.kind() == Notice.Kind.PARTIAL);
       if (partial && passes()) {

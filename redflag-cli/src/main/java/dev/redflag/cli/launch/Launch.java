@@ -278,7 +278,8 @@ public final class Launch {
       run =
           run.withNotice(Notice.Kind.PARTIAL, "the build failed, so some tests may not have run.");
     }
-    boolean written = ReportFiles.write(run, options, pid);
+    boolean written =
+        ReportFiles.write(run, null, new ReplayCommand(given, command).ofTests(run), options, pid);
     RecentReports.ofUser().save(run);
     if (outcome.attached() == 0) {
       boolean buildFailed = trial.buildTool() && trial.status() != 0;

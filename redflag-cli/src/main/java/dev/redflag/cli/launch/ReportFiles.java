@@ -8,6 +8,7 @@ import dev.redflag.report.json.JsonReport;
 import dev.redflag.report.source.SourceRoots;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +24,17 @@ final class ReportFiles {
    * @return whether all files were written
    */
   static boolean write(Run run, Options options, long pid) {
-    return write(run, null, options, pid);
+    return write(run, null, Map.of(), options, pid);
   }
 
   /** Writes the files, and starts the report with the answer of a search, if there is one. */
   static boolean write(Run run, @Nullable Digest answer, Options options, long pid) {
+    return write(run, answer, Map.of(), options, pid);
+  }
+
+  /** Writes the files, given the command that runs the test of each result, by its id. */
+  static boolean write(
+      Run run, @Nullable Digest answer, Map<String, String> commands, Options options, long pid) {
     boolean written = true;
     if (options.json() != null) {
       Path file = Path.of(options.json().replace("%p", Long.toString(pid)));
@@ -43,6 +50,7 @@ final class ReportFiles {
         ReportFolder.write(
             run,
             answer,
+            commands,
             options.reporting().policy(),
             SourceRoots.orCurrentProject(options.sourceRoots()),
             options.report());

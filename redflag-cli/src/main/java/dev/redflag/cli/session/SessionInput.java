@@ -1,6 +1,7 @@
 package dev.redflag.cli.session;
 
 import dev.redflag.analysis.run.Coverage;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.cli.status.CommandException;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Reads session files, and files of findings in JSON, into one run. Of a file that is damaged its
@@ -40,7 +42,26 @@ public final class SessionInput {
       runs.add(read(file));
       progress.tell("read %d of %d files", runs.size(), files.size());
     }
-    return Run.merge(runs, new Tool(Version.text(), "", ""));
+    Run merged = Run.merge(runs, new Tool(Version.text(), "", ""));
+    return merged.withNotices(
+        merged.notices().stream().map(notice -> withSource(notice, runs, files)).toList());
+  }
+
+  /** A warning of only some runs would contradict what the others have checked. */
+  private static Notice withSource(Notice notice, List<Run> runs, List<Path> files) {
+    List<Path> sources =
+        IntStream.range(0, runs.size())
+            .filter(i -> runs.get(i).notices().contains(notice))
+            .mapToObj(files::get)
+            .toList();
+    if (notice.kind() != Notice.Kind.WARNING || sources.size() == files.size()) {
+      return notice;
+    }
+    String where =
+        sources.size() == 1
+            ? sources.get(0).toString()
+            : sources.size() + " of " + files.size() + " runs";
+    return new Notice(notice.kind(), "only in " + where + ": " + notice.text());
   }
 
   private Run read(Path file) throws CommandException {

@@ -108,10 +108,13 @@ public final class CoverageReport {
 
   /** Says that accesses were not checked since their shadows do not fit in the heap. */
   static String lackOfRoom() {
+    long unchecked = ShadowRoom.unchecked();
     return "the heap had no room for shadow memory, so "
-        + ShadowRoom.unchecked()
-        + " accesses to array elements and JDK objects were not checked"
-        + (ShadowRoom.givenUp() > 0 ? ", and earlier accesses were forgotten" : "")
+        + (unchecked == 0
+            ? "earlier accesses to array elements and JDK objects were forgotten"
+            : unchecked
+                + " accesses to array elements and JDK objects were not checked"
+                + (ShadowRoom.givenUp() > 0 ? ", and earlier accesses were forgotten" : ""))
         + "; give the JVM a larger -Xmx";
   }
 

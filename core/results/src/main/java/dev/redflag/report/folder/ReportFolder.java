@@ -16,6 +16,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Writes a run into a folder, as pages, as SARIF, as JSON and as JUnit XML. What else is there
@@ -38,12 +39,21 @@ public final class ReportFolder {
    */
   public static void write(Run run, FailurePolicy policy, SourceRoots sources, Path folder)
       throws IOException {
-    write(run, null, policy, sources, folder);
+    write(run, null, Map.of(), policy, sources, folder);
   }
 
-  /** Writes the files, and starts the first page with the answer of a search, unless it is null. */
+  /**
+   * Writes the files, and starts the first page with the answer of a search, unless it is null.
+   *
+   * @param commands by the id of a result, the command that runs its test; an answer has its own
+   */
   public static void write(
-      Run run, Digest digest, FailurePolicy policy, SourceRoots sources, Path folder)
+      Run run,
+      Digest digest,
+      Map<String, String> commands,
+      FailurePolicy policy,
+      SourceRoots sources,
+      Path folder)
       throws IOException {
     Files.createDirectories(folder);
     JsonReport.write(run, folder.resolve(JSON));
@@ -60,7 +70,7 @@ public final class ReportFolder {
     } else {
       Files.deleteIfExists(folder.resolve(ANSWER));
     }
-    HtmlReport.write(run, digest, policy, sources, folder);
+    HtmlReport.write(run, digest, commands, policy, sources, folder);
   }
 
   /** Deletes the files that state a run's result, so that they cannot pass for a later run's. */

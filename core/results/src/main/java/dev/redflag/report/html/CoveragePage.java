@@ -6,8 +6,13 @@ import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
 import dev.redflag.analysis.run.Run;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The page that tells what was looked at, what was not, and what no run can tell. */
 final class CoveragePage {
@@ -17,6 +22,12 @@ final class CoveragePage {
     "Races inside the JDK, except in its XML classes, Swing models, geometry and SQL dates. Objects such as a HashMap or an ArrayList are checked where the program calls them.",
     "Races in native code, and in hidden classes that have their own bytecode.",
   };
+
+  private static final Pattern TYPE = Pattern.compile("(\\[*)([ZBCSIJFD]|L[^;()]+;)");
+  private static final Pattern DESCRIPTOR =
+      Pattern.compile("\\(((?:" + TYPE + ")*)\\)(?:V|" + TYPE + ")");
+  private static final List<String> PRIMITIVES =
+      List.of("boolean", "byte", "char", "short", "int", "long", "float", "double");
 
   private CoveragePage() {}
 
@@ -47,7 +58,7 @@ final class CoveragePage {
       html.element("p", "Redflag cannot find a race in these classes.");
       html.markup("<table>\n<tr><th>class</th><th>reason</th></tr>\n");
       for (Untouched u : coverage.untouched()) {
-        row(html, u.className(), u.reason());
+        row(html, readable(u.className()), u.reason());
       }
       html.markup("</table>\n");
     }
@@ -60,7 +71,7 @@ final class CoveragePage {
           "If one of these calls orders the two accesses of a finding, the finding is a false positive. A custom rule, given with the option rules, fixes that.");
       html.markup("<table>\n<tr><th>method</th><th>first called at</th><th>calls</th></tr>\n");
       for (Unmodelled u : coverage.unmodelled()) {
-        row(html, u.method(), u.site(), Long.toString(u.calls()));
+        row(html, readable(u.method()), readable(u.site()), Long.toString(u.calls()));
       }
       html.markup("</table>\n");
     }
@@ -71,6 +82,27 @@ final class CoveragePage {
       html.element("li", spot);
     }
     html.markup("</ul>\n</main>\n").end(false);
+  }
+
+  /** Returns a name with the parameter types of Java's source in place of a method's descriptor. */
+  private static String readable(String name) {
+    return DESCRIPTOR
+        .matcher(name)
+        .replaceAll(
+            method ->
+                TYPE.matcher(method.group(1))
+                    .results()
+                    .map(CoveragePage::sourceNameOf)
+                    .map(Matcher::quoteReplacement)
+                    .collect(Collectors.joining(", ", "(", ")")));
+  }
+
+  private static String sourceNameOf(MatchResult type) {
+    String element = type.group(2);
+    return (element.length() == 1
+            ? PRIMITIVES.get("ZBCSIJFD".indexOf(element))
+            : element.replaceAll("^L(.*/)?|;", ""))
+        + "[]".repeat(type.group(1).length());
   }
 
   private static String unmodelled(Coverage coverage) {

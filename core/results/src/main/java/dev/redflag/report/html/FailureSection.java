@@ -16,6 +16,9 @@ final class FailureSection {
 
   static void write(@Nullable Exploration exploration, boolean withCounts, Html html)
       throws IOException {
+    if (exploration == null && !withCounts) {
+      return; // The answer says why.
+    }
     html.markup("<h3 id=\"schedules\">Schedules</h3>\n");
     if (exploration == null) {
       html.element(

@@ -9,6 +9,7 @@ import dev.redflag.analysis.finding.FindingContext.Origin;
 import dev.redflag.analysis.finding.FindingContext.Owner;
 import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.RaceGroup;
+import dev.redflag.analysis.finding.ScheduleFindings;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
@@ -61,12 +62,12 @@ final class FindingSection {
         "Seen "
             + Plural.of(group.count(), "time")
             + (module == null ? "." : ", in the module " + module + "."));
-    body(f, open);
-    others(group.others());
+    body(f, open, true);
+    others(group.others(), Advice.of(f));
   }
 
-  private void body(Finding f, boolean open) throws IOException {
-    if (f.context().root() != null) {
+  private void body(Finding f, boolean open, boolean withFix) throws IOException {
+    if (f.context().root() != null && !f.context().sharedThrough().equals(List.of(f.variable()))) {
       html.element(
           "p",
           f.variable() + " is shared through " + String.join(" → ", f.context().sharedThrough()));
@@ -92,7 +93,13 @@ final class FindingSection {
             + ": "
             + f.raceClass().sentence()
             + ".");
-    html.element("p", "Fix: " + Advice.of(f) + ".");
+    List<String> cycle = ScheduleFindings.cycleOf(f);
+    if (!cycle.isEmpty()) {
+      html.element("p", "Cycle: " + String.join(" → ", cycle));
+    }
+    if (withFix) {
+      html.element("p", "Fix: " + Advice.of(f) + ".");
+    }
     if (f.suppressed() && !f.known() && !f.suppression().isEmpty()) {
       html.element("p", "Covered by the suppression " + f.suppression() + ".");
     }
@@ -126,11 +133,11 @@ final class FindingSection {
     }
   }
 
-  private void others(List<Finding> others) throws IOException {
+  private void others(List<Finding> others, String fix) throws IOException {
     for (Finding f : others.subList(0, Math.min(others.size(), OTHERS))) {
       html.markup("<details class=\"other\" id=\"").text(f.id()).markup("\">\n<summary>");
       html.text("Also: " + FindingText.pair(f)).markup("</summary>\n<div class=\"body\">\n");
-      body(f, false);
+      body(f, false, !Advice.of(f).equals(fix));
       html.element("p", "Finding " + f.id() + ".").markup("</div>\n</details>\n");
     }
     if (others.size() > OTHERS) {
@@ -229,11 +236,8 @@ final class FindingSection {
     for (int i = 0; i < excerpt.lines().size(); i++) {
       int number = excerpt.first() + i;
       String line = String.format(Locale.ROOT, "%5d  %s", number, excerpt.lines().get(i));
-      if (number == excerpt.line()) {
-        html.markup("<mark>").text(line).markup("</mark>\n");
-      } else {
-        html.text(line + "\n");
-      }
+      String element = number == excerpt.line() ? "mark" : "span";
+      html.markup("<" + element + ">").text(line).markup("</" + element + ">\n");
     }
     html.markup("</pre>\n</figure>\n");
   }

@@ -59,17 +59,26 @@ public final class HtmlReport {
    */
   public static void write(Run run, FailurePolicy policy, SourceRoots sources, Path folder)
       throws IOException {
-    write(run, null, policy, sources, folder);
+    write(run, null, Map.of(), policy, sources, folder);
   }
 
-  /** Writes the pages, and starts the first with the answer of a search, unless it is null. */
+  /**
+   * Writes the pages, and starts the first with the answer of a search, unless it is null.
+   *
+   * @param commands by the id of a result, the command that runs its test; an answer has its own
+   */
   public static void write(
-      Run run, Digest digest, FailurePolicy policy, SourceRoots sources, Path folder)
+      Run run,
+      Digest digest,
+      Map<String, String> commands,
+      FailurePolicy policy,
+      SourceRoots sources,
+      Path folder)
       throws IOException {
     HtmlReport report = new HtmlReport(run, digest, policy, sources);
     for (int page = 0; page < report.pages(); page++) {
       try (Writer out = WellFormedWriter.open(folder.resolve(name(page)))) {
-        report.page(page, new Html(out));
+        report.page(page, digest == null ? commands : digest.commands(), new Html(out));
       }
     }
     try (Writer out = WellFormedWriter.open(folder.resolve(COVERAGE))) {
@@ -89,7 +98,7 @@ public final class HtmlReport {
     return page == 0 ? INDEX : "findings-" + (page + 1) + ".html";
   }
 
-  private void page(int page, Html html) throws IOException {
+  private void page(int page, Map<String, String> commands, Html html) throws IOException {
     VerdictSection verdict = new VerdictSection(run, policy, entries);
     html.begin(verdict.title());
     verdict.write(html);
@@ -108,13 +117,14 @@ public final class HtmlReport {
     if (entries.isEmpty()) {
       html.element("p", "None.");
     } else {
-      new ResultList(
-              html, sources, digest == null ? Map.of() : digest.commands(), id -> linkTo(id, page))
+      new ResultList(html, sources, commands, id -> linkTo(id, page))
           .write(entries.subList(first, Math.min(shown(), first + A_PAGE)), first + 1);
     }
     if (page == 0) {
+      html.markup("<div id=\"account\">\n");
       NoticeSection.write(run, digest, html);
       writeChecked(html);
+      html.markup("</div>\n");
     }
     html.element(
         "p",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ final class NoticeSection {
 
   /** A note that lists tests can fill several screens. */
   private static final int MAX_OPEN_LENGTH = 500;
+
+  /** A method of main code, unlike a test class or a test such as {@code CartTest#adds}. */
+  private static final Pattern METHOD = Pattern.compile("[^#]*[A-Z][^#.]*\\.[a-z<][^#.]*");
 
   private NoticeSection() {}
 
@@ -64,7 +68,11 @@ final class NoticeSection {
       List<String> tests = digest.testsIn(sentence);
       if (!tests.isEmpty()) {
         html.markup("<details class=\"tail\">")
-            .element("summary", "List the tests: " + tests.size());
+            .element(
+                "summary",
+                "List the "
+                    + (tests.stream().allMatch(METHOD.asMatchPredicate()) ? "methods: " : "tests: ")
+                    + tests.size());
         html.list(tests).markup("</details>");
       }
       html.markup("</li>\n");

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the results of a page as one list, with its search.
@@ -40,16 +41,18 @@ record ResultList(
     }
     html.markup(
         "</select></label>\n<label>Status <select name=\"status\"><option value=\"\">all</option>");
-    for (Entry.Status status : Entry.Status.values()) {
+    for (Entry.Status status : entries.stream().map(Entry::status).distinct().sorted().toList()) {
       html.markup("<option value=\"" + status.key() + "\">" + status.labelFor(1) + "</option>");
     }
     html.markup(
         "</select></label>\n<button type=\"reset\">Show all</button>\n<output id=\"shown\"></output>\n");
     html.markup(
         "<small>Keys: / search, j next, k previous, Enter open, e open all, Esc close or show all</small>\n</form>\n");
+    html.markup("<ul id=\"elsewhere\" hidden></ul>\n<div id=\"list\">\n");
     for (int i = 0; i < entries.size(); i++) {
       write(entries.get(i), firstNumber + i);
     }
+    html.markup("</div>\n");
   }
 
   private void write(Entry entry, int number) throws IOException {
@@ -66,19 +69,35 @@ record ResultList(
     writeSummary(entry, number);
     html.markup("<div class=\"body\">\n");
     if (answer != null) {
-      html.element("p", String.join(" ", answer.sentences()));
+      String body =
+          String.join("\n", Description.of(group == null ? first : group.lead()).sentences());
+      for (String sentence : answer.sentences()) {
+        if (!body.contains(sentence)
+            && !sentence.equals(Failure.FIX + fixOf(entry, answer) + ".")) {
+          html.element("p", sentence);
+        }
+      }
     }
     String command = answer == null ? commands.getOrDefault(first.id(), "") : answer.command();
     if (!command.isEmpty()) {
       html.command("Repeat:", command);
     }
     if (group == null) {
-      new ResultSection(sources, html, links).write(first);
+      new ResultSection(sources, html, links, !command.isEmpty()).write(first);
     } else {
       new FindingSection(html, sources).write(group, number == 1);
     }
     html.markup("<p>Link: <a href=\"#").text(first.id()).markup("\"><code>").text(first.id());
     html.markup("</code></a></p>\n</div>\n</details>\n");
+  }
+
+  /** Returns the fix of the result that stands for an entry in the answer. */
+  private static @Nullable String fixOf(Entry entry, Digest.Entry answer) {
+    return entry.results().stream()
+        .filter(result -> result.id().equals(answer.id()))
+        .findFirst()
+        .map(Result::fix)
+        .orElse(null);
   }
 
   private void writeSummary(Entry entry, int number) throws IOException {

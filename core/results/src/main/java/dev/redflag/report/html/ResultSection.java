@@ -1,5 +1,6 @@
 package dev.redflag.report.html;
 
+import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.finding.Result.Step;
@@ -21,9 +22,12 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Draws the body of an entry. An interleaving is a table with one lane per thread, in which time
  * runs downwards. {@link FindingSection} draws the findings.
+ *
+ * @param hasCommand whether the entry starts with a whole command, which replays any schedule
  */
 @NullMarked
-record ResultSection(SourceRoots sources, Html html, UnaryOperator<String> links) {
+record ResultSection(
+    SourceRoots sources, Html html, UnaryOperator<String> links, boolean hasCommand) {
   private static final int SOURCE_CONTEXT = 2;
   private static final Pattern REPLAY = Pattern.compile("(Replay[^:]*:) (.*)");
 
@@ -51,7 +55,11 @@ record ResultSection(SourceRoots sources, Html html, UnaryOperator<String> links
   private void writeSentence(String sentence, Description description) throws IOException {
     Matcher replay = REPLAY.matcher(sentence);
     if (replay.matches()) {
-      html.command(replay.group(1), replay.group(2));
+      if (!(hasCommand
+          && description.result() instanceof Failure failure
+          && failure.replayable())) {
+        html.command(replay.group(1), replay.group(2));
+      }
     } else if (description.result() instanceof Candidate candidate
         && candidate.provedBy() != null
         && sentence.equals(ScanText.status(candidate))) {

@@ -37,7 +37,9 @@ final class SharingSection {
     }
     html.markup("<h3 id=\"sharing\">Sharing</h3>\n");
     html.element(
-        "p", "A race can be found only in code that two threads ran. " + SharingText.of(sharing));
+        "p",
+        "A race can be found only in code that two threads ran. "
+            + (withCounts ? SharingText.of(sharing) : SharingText.withoutTests(sharing)));
     List<ProjectClass> untested = new ArrayList<>(sharing == null ? List.of() : sharing.untested());
     if (scan != null) {
       for (String remark : ScanText.remarks(scan, HtmlReport.A_PAGE)) {

@@ -9,15 +9,18 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record TwinsSection(Html html) {
   void write(Twinning twins, boolean withCounts) throws IOException {
-    html.markup("<h3 id=\"twins\">Twins</h3>\n");
+    if (withCounts || !twins.dropped().isEmpty()) {
+      html.markup("<h3 id=\"twins\">Twins</h3>\n");
+    }
+    // An answer accounts for these tests itself, and knows in which step each of them ended.
     if (withCounts) {
       html.element("p", TwinsText.of(twins));
+      if (!twins.failedAssertions().isEmpty()) {
+        html.element("p", TwinsText.ofFailedAssertions(twins));
+      }
+      Table.writeRemarks(html, "Tests that threw or blocked", "Test", twins.unfinished());
+      Table.writeRemarks(html, "Tests that were not twinned", "Test", twins.notTwinned());
     }
-    if (!twins.failedAssertions().isEmpty()) {
-      html.element("p", TwinsText.ofFailedAssertions(twins));
-    }
-    Table.writeRemarks(html, "Tests that threw or blocked", "Test", twins.unfinished());
-    Table.writeRemarks(html, "Tests that were not twinned", "Test", twins.notTwinned());
     Table.writeRemarks(html, "Dropped races", "Variable", twins.dropped());
   }
 }

@@ -64,21 +64,24 @@ public final class SharingText {
 
   /** Returns the sentences about the tests and the classes of a run. */
   public static String of(@Nullable Sharing sharing) {
-    if (sharing == null) {
-      return "This run did not record which classes were shared.";
-    }
     String tests =
-        sharing.tests() == 0
+        (sharing == null || sharing.tests() == 0)
             ? ""
             : sharing.concurrentTests()
                 + " of "
                 + Plural.of(sharing.tests(), "test")
                 + " used a second thread. ";
-    if (sharing.unknown() != null && sharing.classes().isEmpty()) {
-      return tests + "Which classes were shared is not known, because " + sharing.unknown() + ".";
+    return tests + withoutTests(sharing);
+  }
+
+  /** Returns the sentences about the classes of a run. */
+  public static String withoutTests(@Nullable Sharing sharing) {
+    if (sharing == null) {
+      return "This run did not record which classes were shared.";
+    } else if (sharing.unknown() != null && sharing.classes().isEmpty()) {
+      return "Which classes were shared is not known, because " + sharing.unknown() + ".";
     }
-    return tests
-        + ofClasses(sharing)
+    return ofClasses(sharing)
         + (sharing.unknown() == null
             ? ""
             : " Some JVMs are left out, because " + sharing.unknown() + ".");

@@ -46,7 +46,7 @@ class ReportFolderTest {
             List.of(), List.of(), List.of("It threw " + secret), List.of(), Map.of(), Map.of());
     System.setProperty("shop.token", secret);
     try {
-      ReportFolder.write(run, digest, FailurePolicy.ALL, SourceRoots.NONE, directory);
+      ReportFolder.write(run, digest, Map.of(), FailurePolicy.ALL, SourceRoots.NONE, directory);
       SessionWriter.write(run, directory.resolve("session"));
     } finally {
       System.clearProperty("shop.token");

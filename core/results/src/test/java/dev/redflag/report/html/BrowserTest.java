@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -56,6 +58,7 @@ class BrowserTest {
     Optional<File> chromium = find("chromium", "chromium-browser", "google-chrome");
     assumeTrue(driver.isPresent() && chromium.isPresent(), "needs Chromium and chromedriver");
     DeepSample.writeReport(directory);
+    ChangeSample.writeReport(directory.resolve("change"));
     ChromeOptions options = new ChromeOptions().setBinary(chromium.get());
     options.addArguments(
         "--headless",
@@ -90,6 +93,16 @@ class BrowserTest {
   private static void open(String fragment) {
     browser.get("about:blank");
     browser.get(directory.resolve("index.html").toUri() + fragment);
+  }
+
+  private static void openChange(String fragment) {
+    browser.get("about:blank");
+    browser.get(directory.resolve("change/index.html").toUri() + fragment);
+  }
+
+  /** Lets the page handle the events that it has queued. */
+  private static void settle() {
+    browser.executeAsyncScript("requestAnimationFrame(() => setTimeout(arguments[0]))");
   }
 
   private static void resize(int width) {
@@ -207,6 +220,7 @@ class BrowserTest {
     press(Keys.TAB, Keys.ENTER);
     assertThat(browser.switchTo().activeElement().getText()).isEqualTo("Copied");
     press("/");
+    assertThat(one("[id='" + ELEMENT + "'] .command button").getText()).isEqualTo("Copy");
     new Actions(browser).keyDown(Keys.SHIFT).sendKeys(Keys.INSERT).keyUp(Keys.SHIFT).perform();
     assertThat(one("input").getDomProperty("value")).isEqualTo(DeepSample.COMMAND);
   }
@@ -246,6 +260,108 @@ class BrowserTest {
     assertThat(steps.get(0).getText()).doesNotContain("Cache.table");
     one(".lanes summary").click();
     assertThat(steps.get(0).getText()).contains("Cache.table");
+  }
+
+  @Test
+  void theFilterStillAppliesAfterAVisitToAnotherPage() {
+    // With this listener, the browser loads the page again and then restores its form.
+    browser.executeScript("addEventListener('unload', () => {})");
+    press("/", "Shelf.TITLES");
+    browser.findElement(By.linkText("Coverage and blind spots")).click();
+    browser.navigate().back();
+    settle();
+    assertThat(one("input").getDomProperty("value")).isEqualTo("Shelf.TITLES");
+    assertThat(shown()).containsExactly(LIKELY);
+  }
+
+  @Test
+  void goingBackFromAProofShowsItsCandidate() {
+    one("[id='" + PROVED + "'] > summary").click();
+    browser.findElement(By.partialLinkText("Proved by finding")).click();
+    assertThat(focused()).isEqualTo(FIELD);
+    browser.navigate().back();
+    settle();
+    assertThat(focused()).isEqualTo(PROVED);
+    assertThat(topOf("[id='" + PROVED + "']")).isBetween(-1.0, 700.0);
+  }
+
+  private static double topOf(String selector) {
+    Object top =
+        browser.executeScript("return arguments[0].getBoundingClientRect().top", one(selector));
+    return ((Number) Objects.requireNonNull(top)).doubleValue();
+  }
+
+  @Test
+  void theResultsAboutAClassComeFirstWithTheMatchMarked() {
+    openChange("");
+    press("/", "Account");
+    assertThat(shown()).containsExactly(FIELD, ELEMENT);
+    assertThat(texts("[id='" + FIELD + "'] > summary code .hit")).containsExactly("Account");
+    press(Keys.ENTER, "j", Keys.ENTER);
+    settle();
+    assertThat(texts("[id='" + ELEMENT + "'] .body .hit")).contains("Account");
+    one("button[type='reset']").click();
+    assertThat(shown()).containsExactly(ELEMENT, FIELD);
+    assertThat(texts(".hit")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Ledger", "a.Vault.<init>"})
+  void theSearchShowsThatAClassWasNotChecked(String name) {
+    openChange("");
+    press("/", name);
+    assertThat(one("#shown").getText()).isEqualTo("0 of 2 shown, and 1 line on what was checked");
+    assertThat(one("#elsewhere").getText())
+        .startsWith("Not checked: No test reaches")
+        .contains(name);
+  }
+
+  @Test
+  void anEntrySaysEachThingOnceAndHasItsFixOnALineOfItsOwn() {
+    openChange("#" + FIELD);
+    assertThat(one("[id='" + FIELD + "']").getText())
+        .containsOnlyOnce("Fix:")
+        .containsOnlyOnce("\nFix: do the whole update")
+        .containsOnlyOnce("A guess.")
+        .doesNotContain("is shared through");
+  }
+
+  @Test
+  void anAnswerGivesTheOnlyAccountOfTheTests() {
+    openChange("");
+    assertThat(one("#account").getDomProperty("textContent"))
+        .contains("Twins finished 6 of 6 tests.", "List the methods: 2")
+        .doesNotContain("second pass", "failed as twins", "of 9 tests");
+    assertThat(texts("#account h3")).containsExactly("Sharing");
+  }
+
+  @Test
+  void theMenuHasOnlyStatusesWithResults() {
+    openChange("");
+    assertThat(texts("select[name='status'] option"))
+        .containsExactly("all", "fails the run", "does not fail the run");
+  }
+
+  @Test
+  void theCoveragePageShowsMethodsAsInTheSource() {
+    openChange("");
+    browser.findElement(By.linkText("Coverage and blind spots")).click();
+    assertThat(texts("td")).contains("a.Parser.read(String, int[][], boolean)");
+  }
+
+  @Test
+  void aPhoneShowsTheFirstResultAndWrapsSourceLinesBesideTheirNumbers() {
+    resize(400);
+    assertThat(topOf(".result")).isLessThan(600);
+    assertThat(one(".filter small").isDisplayed()).isFalse();
+    openChange("#" + FIELD);
+    Object indents =
+        browser.executeScript(
+            "const text = new Range(); text.selectNodeContents(arguments[0]);"
+                + " const rows = [...text.getClientRects()];"
+                + " return rows.at(-1).left - rows[0].left > 40 && rows.at(-1).top > rows[0].top",
+            one("[id='" + FIELD + "'] .source mark"));
+    assertThat(indents).isEqualTo(true);
   }
 
   @Test

@@ -134,6 +134,7 @@ final class DeepSample {
             List.of("The time ended before " + listed + "."),
             Map.of(Samples.element().id(), COMMAND),
             Map.of(listed, tests));
-    HtmlReport.write(run, digest, FailurePolicy.ALL, SourceRoots.of(List.of(directory)), directory);
+    HtmlReport.write(
+        run, digest, Map.of(), FailurePolicy.ALL, SourceRoots.of(List.of(directory)), directory);
   }
 }
