@@ -48,11 +48,11 @@ record ResultList(
         "</select></label>\n<button type=\"reset\">Show all</button>\n<output id=\"shown\"></output>\n");
     html.markup(
         "<small>Keys: / search, j next, k previous, Enter open, e open all, Esc close or show all</small>\n</form>\n");
-    html.markup("<ul id=\"elsewhere\" hidden></ul>\n<div id=\"list\">\n");
+    html.markup("<div id=\"list\">\n");
     for (int i = 0; i < entries.size(); i++) {
       write(entries.get(i), firstNumber + i);
     }
-    html.markup("</div>\n");
+    html.markup("</div>\n<ul id=\"elsewhere\" hidden></ul>\n");
   }
 
   private void write(Entry entry, int number) throws IOException {
