@@ -14,6 +14,7 @@ import dev.redflag.repeat.record.RecordedJvm;
 import dev.redflag.repeat.record.TestLog;
 import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.report.session.SessionFolder;
+import dev.redflag.text.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -263,13 +264,13 @@ final class Repetition implements AutoCloseable {
   /** Runs the JVM until it has ended, and then restores the files that it has changed. */
   void run(Starter starter) throws IOException, InterruptedException {
     Path log = origin.suite.log();
-    if (log != null) {
-      Files.createDirectories(log.resolveSibling("."));
-    }
+    RecordedJvm jvm = origin.jvmOf(launch);
+    // The output may hold secrets, so it stays in the private directory until they are hidden.
+    Path printed = Files.createFile(session.path().resolve("printed"));
     Thread atShutdown = new Thread(this::abandon, "Redflag restores files");
     Runtime.getRuntime().addShutdownHook(atShutdown);
     try {
-      Process started = starter.start(origin.jvmOf(launch), session.path(), log);
+      Process started = starter.start(jvm, session.path(), log == null ? null : printed);
       process = started;
       if (isCancelled) {
         started.destroy();
@@ -281,6 +282,10 @@ final class Repetition implements AutoCloseable {
         Runtime.getRuntime().removeShutdownHook(atShutdown);
       } catch (IllegalStateException e) {
         // The JVM is shutting down, and the hook finds nothing left to do.
+      }
+      if (log != null) {
+        Files.createDirectories(log.resolveSibling("."));
+        Secrets.of(jvm.environment(), jvm.properties()).appendHidden(printed, log);
       }
     }
   }
