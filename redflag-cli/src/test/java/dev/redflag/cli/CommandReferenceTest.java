@@ -43,8 +43,8 @@ class CommandReferenceTest {
       page.append("It takes the [options](options.md) that apply to a whole run of tests.\n\n");
       help = help.replaceFirst("(?s)What to check:.*(?=Exit status:)", "");
     } else if (command.getCommandName().equals("run")) {
-      // Besides the two for help, only the hidden one for the commands of deep is not in the table.
-      assertThat(optionsOfAgent(command)).hasSize(command.getCommandSpec().options().size() - 3);
+      // Besides the two for help, only the two hidden ones for the commands of deep are not listed.
+      assertThat(optionsOfAgent(command)).hasSize(command.getCommandSpec().options().size() - 4);
       page.append("It takes all the [options](options.md) except `--since`.\n\n");
       help = help.replaceFirst("(?s)What to check:.*(?=Exit status:)", "");
     } else if (command.getCommandName().equals("explore")) {

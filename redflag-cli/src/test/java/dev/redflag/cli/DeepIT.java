@@ -147,9 +147,10 @@ class DeepIT {
     Outcome stale = redflag("run --repeat=shop.Renamed/test", "Years");
     assertThat(stale.status()).isEqualTo(69);
     assertThat(stale.stderr()).contains("no test of this command ran");
-    Outcome guarded = redflag("run --repeat=all", "Mail");
-    assertThat(guarded.stderr()).contains("stopped a test's attempt to reach 192.0.2.1");
-    assertThat(calls()).containsExactly("sends");
+    // The command has an ordinary run of its own, and its step leaves the test out again.
+    Outcome guarded = redflag("run --repeat=all --twins", "Mail");
+    assertThat(guarded.stderr()).contains("Not repeated", "192.0.2.1");
+    assertThat(calls()).containsExactly("sends", "sends");
   }
 
   @Test

@@ -96,15 +96,15 @@ class EssentialsIT {
   }
 
   @Test
-  void aTestWithADatabaseIsRehearsedAndAnyOtherIsTwinned() throws Exception {
+  void rehearsalsAndTwinsFollowAnOrdinaryRun() throws Exception {
     Sample sample = Maven.withPlugin("lockers");
     assertThat(Maven.run(sample, "verify", "-Dredflag.rows", "-Dredflag.twins").failed())
         .contains(
             "Shared through: com.acme.Prices.FORMAT",
-            "1 of 2 tests ran as twins",
+            "2 of 2 tests ran as twins",
             "Method: com.acme.Lockers.rent",
             "insert into rental values (7)",
             "rehearsed 1 writing method.");
-    assertThat(sample.failedTests()).containsExactlyInAnyOrder("rents", "showsAPrice");
+    assertThat(sample.failedTests()).isEmpty();
   }
 }

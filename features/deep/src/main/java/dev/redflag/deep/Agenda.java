@@ -36,7 +36,12 @@ final class Agenda {
   /** Adds the work of a step on a suite. */
   void add(DeepStep step, OrdinaryRun origin) {
     origin.holders.values().forEach(holderMarks::addAll);
-    origin.repeatable().forEach(type -> add(ClassTask.of(step, type, holderMarks)));
+    for (TestClass type : origin.repeatable()) {
+      List<ClassTask> ofType = ClassTask.of(step, type, holderMarks);
+      ofType.forEach(
+          task -> task.isInPlace = step == DeepStep.EXPLORATION && origin.exploresInPlace);
+      add(ofType);
+    }
   }
 
   void add(List<ClassTask> more) {

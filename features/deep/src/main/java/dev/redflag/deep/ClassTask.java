@@ -70,7 +70,6 @@ final class ClassTask {
     this.waiting = new TreeSet<>(tests);
     this.covers = covers;
     this.millis = Math.max(1, millis);
-    this.isInPlace = step == DeepStep.EXPLORATION && type.launch.origin().exploresInPlace;
   }
 
   /** Returns what a step has to do with a class. */

@@ -733,7 +733,8 @@ class DeepRunTest {
     execute(Map.of());
 
     assertThat(repetitions).containsExactly("twins A", "twins B");
-    assertThat(plans.get("twins").launch().tests().parameters()).isEqualTo(Map.of("test db", "B"));
+    assertThat(plans.get("twins").launch().tests().parameters())
+        .isEqualTo(Map.of("test db", "B", "junit.jupiter.execution.parallel.enabled", "false"));
     assertThat(plans.get("twins").launch().tests().ids()).containsExactly("B#a()");
   }
 

@@ -550,7 +550,7 @@ public enum Option {
   REPETITION(
       OptionRow.internal(ValueType.FLAG, "This JVM repeats tests, and refuses their effects.")),
   REPEAT(
-      OptionRow.internal(ValueType.TESTS, "The tests of a command that deep has printed. ")
+      OptionRow.internal(ValueType.TESTS, "The tests of a command that deep has printed.")
           .alsoIn(Frontend.PLUGIN)),
   RESTORED_PATHS(
       OptionRow.internal(
