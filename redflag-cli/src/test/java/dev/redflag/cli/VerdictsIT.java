@@ -37,12 +37,20 @@ class VerdictsIT {
   static void compile() {
     Path library = built.resolve("library");
     String jar = built.resolve("mailer.jar").toString();
-    Javac.compile(Jdk.running(), List.of(SOURCES.resolve("mailer/Mail.java")), library);
+    Javac.compile(
+        Jdk.running(),
+        List.of(SOURCES.resolve("mailer/Mail.java"), SOURCES.resolve("helpers/Helpers.java")),
+        library);
     ToolProvider.findFirst("jar")
         .orElseThrow()
         .run(System.out, System.err, "cf", jar, "-C", library.toString(), ".");
     Path classes = built.resolve("classes");
-    Javac.compile(Jdk.running(), List.of(SOURCES.resolve("Post.java")), classes, "-cp", jar);
+    Javac.compile(
+        Jdk.running(),
+        List.of(SOURCES.resolve("Post.java"), SOURCES.resolve("Sharer.java")),
+        classes,
+        "-cp",
+        jar);
     classPath = classes + File.pathSeparator + jar;
   }
 
@@ -111,6 +119,63 @@ class VerdictsIT {
     assertThat(outcome.stderr())
         .contains("Held in: Post.notes", "lock that other instance")
         .doesNotContain("torn-value");
+    assertThat(outcome.status()).isEqualTo(66);
+  }
+
+  @Tag("full")
+  @Test
+  void anObjectThatTheProjectPassesToALibraryStaysTheProjects() throws IOException {
+    Outcome outcome = run(jvm(), "project", classPath, "Sharer");
+    assertThat(report().findings())
+        .as(outcome.stderr())
+        .allMatch(finding -> finding.context().origin() == Origin.PROJECT)
+        .extracting(VerdictsIT::subject)
+        .containsOnly(
+            "Sharer.NAMES",
+            "Sharer.SIGNS",
+            "Sharer.PAGE",
+            "Sharer.ORDER",
+            "Sharer.RESET",
+            "Sharer.CODES",
+            "Sharer.TAGS",
+            "Sharer.LINE",
+            "Sharer.SUMS",
+            "Sharer.BYTES");
+    assertThat(outcome.stderr().lines().filter(line -> line.startsWith("Shared object:")))
+        .containsExactly("Shared object: helpers.Helpers$Meter from mailer.jar");
+    assertThat(outcome.status()).isEqualTo(66);
+  }
+
+  @Tag("full")
+  @Test
+  void aLibrarysMethodThatTheProjectRunsAsATaskCountsAsItsCall() throws IOException {
+    Outcome outcome = run(jvm(), "project", classPath, "Sharer$Tasks");
+    assertThat(outcome.stderr()).contains("Shared object: helpers.Helpers$Meter from mailer.jar");
+    assertThat(outcome.status()).isEqualTo(66);
+  }
+
+  @Tag("full")
+  @Test
+  void aRaceBehindAThreadSafeObjectOfALibraryIsNotTheProjects() throws IOException {
+    Outcome outcome = run(jvm(), "project", classPath, "Sharer$OfLibrary");
+    assertThat(report().findings())
+        .as(outcome.stderr())
+        .allMatch(finding -> finding.context().origin() == Origin.DEPENDENCY)
+        .extracting(Finding::variable)
+        .containsOnly("helpers.Helpers$Meter.sum", "java.util.ArrayList");
+    assertThat(outcome.status()).isZero();
+  }
+
+  @Tag("full")
+  @Test
+  void theStackTraceOfAnotherObjectsAccessIsMarkedAndDecidesNothing() throws IOException {
+    Outcome outcome = run(jvm(), "project", classPath, "Sharer$Busy");
+    assertThat(report().findings())
+        .as(outcome.stderr())
+        .allMatch(finding -> finding.context().origin() == Origin.PROJECT)
+        .noneMatch(finding -> finding.earlier().wholeStack())
+        .extracting(VerdictsIT::subject)
+        .containsOnly("Sharer$Busy.SHARED", "Sharer$Busy.LAST");
     assertThat(outcome.status()).isEqualTo(66);
   }
 

@@ -73,10 +73,8 @@ class LibraryAdviceIT {
   @Test
   void aStaticCallNamesTheObjectThatTheProjectPasses() {
     assertThat(reportOf("StaticCalls"))
-        .contains(
-            "Shared object: library.Library$Style from",
-            "Shared object: java.lang.StringBuilder from")
-        .doesNotContain("Shared object: java.text");
+        .contains("Shared object: library.Library$Style from", "Passed to: library.jar")
+        .doesNotContain("Shared object: java.");
   }
 
   @Tag("full")

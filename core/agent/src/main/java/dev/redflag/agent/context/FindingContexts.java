@@ -68,10 +68,11 @@ public final class FindingContexts {
     try {
       classes.expire();
       AccessPath current = new AccessPath(classes, record, record.current());
-      AccessPath earlier = new AccessPath(classes, record, record.earlier());
+      AccessPath sampled = new AccessPath(classes, record, record.earlier());
+      AccessPath earlier = sampled.withoutSample();
       return withScope(
           finding.withContext(
-              contextOf(finding, record, current, earlier)
+              contextOf(finding, record, current, earlier, sampled)
                   .withTests(tests)
                   .withEvidence(finding.context().evidence()),
               contextOf(finding.current(), current, attribution.current(), attribution),
@@ -110,8 +111,13 @@ public final class FindingContexts {
         context.fix() == null ? context.withFix(Advice.ofRoot(finding, path, inEnum)) : context);
   }
 
+  /** The sampled path of the earlier access only helps to name an object, and decides nothing. */
   private FindingContext contextOf(
-      Finding finding, RaceRecord record, AccessPath current, AccessPath earlier) {
+      Finding finding,
+      RaceRecord record,
+      AccessPath current,
+      AccessPath earlier,
+      AccessPath sampled) {
     String module = current.module() == null ? earlier.module() : current.module();
     String jar = current.jar() == null ? earlier.jar() : current.jar();
     String doubt = finding.context().doubt();
@@ -121,8 +127,17 @@ public final class FindingContexts {
           null,
           module,
           List.of(),
-          objectOf(finding, record, current, earlier),
+          objectOf(finding, record, current, sampled),
           doubt);
+    }
+    for (AccessPath path : List.of(current, earlier)) {
+      if (finding.kind().isRace() && !isField(finding) && path.worksOnObjectOfProject()) {
+        AccessPath other =
+            path.equals(current) && earlier.worksOnObjectOfProject() ? earlier : path;
+        SharedObject passed = passedObjectOf(finding.variable(), path, other);
+        SharedObject object = new SharedObject(finding.variable(), passed.place(), passed.held());
+        return new FindingContext(Origin.PROJECT, path.jar(), module, List.of(), object, doubt);
+      }
     }
     if (finding.kind().isRace()
         && misuse.explains(finding, current, earlier, record.sharedPath())) {
@@ -135,7 +150,7 @@ public final class FindingContexts {
         jar,
         module,
         List.of(),
-        objectOf(finding, record, current, earlier),
+        objectOf(finding, record, current, sampled),
         doubt);
   }
 
@@ -217,11 +232,19 @@ public final class FindingContexts {
   private SharedObject libraryObjectOf(Finding finding, AccessPath current, AccessPath earlier) {
     List<String> path = current.libraryClasses();
     String type = path.get(path.size() - 1);
-    if (current.entersStatically()) {
+    List<String> keepers = current.keepers();
+    if (keepers != null && current.comesFromArgument()) {
+      type = keepers.isEmpty() ? finding.variable() : keepers.get(keepers.size() - 1);
+    } else if (current.entersStatically()) {
       // The project passes the racing object itself, or one of the library's that contains it.
       Holder part = current.trace().outermostIn(name -> !classes.isOfProject(name));
       type = part == null ? finding.variable() : part.className();
     }
+    return passedObjectOf(type, current, earlier);
+  }
+
+  /** Names an object that the project hands to a library, by the project's field or method. */
+  private SharedObject passedObjectOf(String type, AccessPath current, AccessPath earlier) {
     Holder holder = first(current.holderInProject(), earlier.holderInProject());
     if (holder == null) {
       holder =
@@ -234,7 +257,7 @@ public final class FindingContexts {
       return new SharedObject(
           declared.startsWith("java.") ? type : declared, holder.qualifiedName(), true);
     }
-    StackTraceElement frame = Objects.requireNonNull(current.projectFrame());
+    StackTraceElement frame = Objects.requireNonNull(current.causeInProject());
     return new SharedObject(type, MisusedObjects.method(frame), false);
   }
 

@@ -17,8 +17,9 @@ import org.objectweb.asm.tree.ClassNode;
  * Decides whether a race in a library's code occurred because the project shared one of the
  * library's non-thread-safe objects.
  *
- * <p>That is so if the project's code leads to both accesses, and no library class on the way shows
- * any sign of being written for several threads. Not safe for use by several threads.
+ * <p>That is so if the project's code leads to both accesses, the library has not shared the object
+ * itself, and no object that {@linkplain Custody keeps} the location shows a sign of being written
+ * for several threads. Not safe for use by several threads.
  */
 final class LibraryMisuse {
   /** Patterns by which an object that looks immutable from outside caches a value. */
@@ -47,29 +48,44 @@ final class LibraryMisuse {
   boolean explains(
       Finding finding, AccessPath current, AccessPath earlier, @Nullable SharedPath shared) {
     if (finding.kind() == Finding.Kind.STATIC
-        || current.projectFrame() == null
+        || current.causeInProject() == null
         || current.jar() == null
-        || (earlier.projectFrame() == null && !earlier.isTruncated())) {
+        || (earlier.causeInProject() == null
+            && (!earlier.isTruncated() || earlier.isInThreadOfLibrary()))) {
       return false;
     }
-    Set<ThreadSafety> signs = EnumSet.noneOf(ThreadSafety.class);
-    for (AccessPath path : List.of(current, earlier)) {
-      path.libraryClasses().forEach(name -> signs.add(safetyOf(name)));
-    }
-    List<String> path = current.libraryClasses();
-    String called = path.get(path.size() - 1);
+    String called = sharedClass(current);
     if (current.callsInheritedPart()
         || (shared != null && !current.entersStatically() && !isShared(called, finding, shared))) {
       return false;
     }
     boolean unsafe =
         safetyOf(called) == ThreadSafety.DECLARED_UNSAFE
-            || (!signs.contains(ThreadSafety.INTENDED) && !isCaching(finding, called));
+            || (!promisesSafety(current)
+                && !promisesSafety(earlier)
+                && !isCaching(finding, called));
     if (unsafe && comesFromProject(finding, current) && !earlier.isSharedByLibrary()) {
       misused.add(called);
       return true;
     }
     return false;
+  }
+
+  /** Returns the class of the object that the project passes or calls. */
+  private static String sharedClass(AccessPath path) {
+    List<String> keepers = path.keepers();
+    List<String> library =
+        (keepers != null && !keepers.isEmpty() && path.comesFromArgument())
+            ? keepers
+            : path.libraryClasses();
+    return library.get(library.size() - 1);
+  }
+
+  /** If the keepers are not known, any class on the path may be one. */
+  private boolean promisesSafety(AccessPath path) {
+    List<String> keepers = path.keepers();
+    return (keepers == null ? path.libraryClasses() : keepers)
+        .stream().anyMatch(name -> safetyOf(name) == ThreadSafety.INTENDED);
   }
 
   /**
@@ -93,8 +109,7 @@ final class LibraryMisuse {
 
   /** Returns true if the class that the project calls says that threads must not share it. */
   boolean isDeclaredUnsafe(AccessPath path) {
-    List<String> library = path.libraryClasses();
-    return safetyOf(library.get(library.size() - 1)) == ThreadSafety.DECLARED_UNSAFE;
+    return safetyOf(sharedClass(path)) == ThreadSafety.DECLARED_UNSAFE;
   }
 
   /** A race on a cached object's fields always follows the race on the reference to that object. */
@@ -114,7 +129,8 @@ final class LibraryMisuse {
       return false;
     }
     // A static method can only be given the object; it must not have taken it from a field.
-    return !path.entersStatically()
+    return path.keepers() != null
+        || !path.entersStatically()
         || (finding.kind() != Finding.Kind.FIELD && path.holderAtAccess() == null);
   }
 

@@ -8,6 +8,7 @@ import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,11 +30,21 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class ObjectTrace {
   private static final int MAX_STEPS = 200;
 
+  /** The methods that return a part of their first argument. */
+  private static final Set<String> REFLECTIVE_READS =
+      Set.of(
+          "java/lang/reflect/Field.get",
+          "java/lang/reflect/Method.invoke",
+          "java/lang/invoke/MethodHandle.invoke",
+          "java/lang/invoke/MethodHandle.invokeExact");
+
   /** Where a route starts. */
   private enum Root {
     STATIC_FIELD,
     /** A new object that its thread gives to nobody. */
     PRIVATE_OBJECT,
+    /** An argument of a constructor whose caller is not known. */
+    CONSTRUCTOR_ARGUMENT,
     UNKNOWN
   }
 
@@ -44,7 +55,8 @@ final class ObjectTrace {
    * @param isDirect whether the first field holds the object itself, and not a container of it
    * @param isPassedOn whether the code also stores an object of the route, or passes it to a call
    */
-  private record Route(List<Holder> fields, boolean isDirect, boolean isPassedOn, Root root) {
+  private record Route(
+      List<Holder> fields, boolean isDirect, boolean isPassedOn, Root root, Custody custody) {
     Route through(FieldInsnNode field) {
       Holder holder = Holder.of(field);
       return HolderSearch.isCaptured(field)
@@ -53,15 +65,21 @@ final class ObjectTrace {
               Stream.concat(fields.stream(), Stream.of(holder)).toList(),
               isDirect,
               isPassedOn,
-              root);
+              root,
+              custody);
     }
 
     Route indirect() {
-      return new Route(fields, isDirect && !fields.isEmpty(), isPassedOn, root);
+      return new Route(
+          fields, isDirect && !fields.isEmpty(), isPassedOn, root, custody.contained());
     }
 
     Route from(Root start) {
-      return new Route(fields, isDirect, isPassedOn, start);
+      return new Route(fields, isDirect, isPassedOn, start, custody);
+    }
+
+    Route in(Custody next) {
+      return new Route(fields, isDirect, isPassedOn, root, next);
     }
   }
 
@@ -74,26 +92,42 @@ final class ObjectTrace {
   }
 
   private final ProgramCode program;
+  private final Predicate<String> isOfProject;
   private final StackTraceElement[] stack;
   private final List<Route> routes = new ArrayList<>();
   private int steps;
 
-  ObjectTrace(ProgramCode program, RaceRecord race, AccessRecord access) {
-    this(program, access.stack(), 0, new RacingOperands(program, race, access).find());
+  ObjectTrace(ProgramClasses classes, RaceRecord race, AccessRecord access) {
+    this(
+        classes,
+        access.stack(),
+        new RacingOperands(new ProgramCode(classes::classFile), race, access).find(),
+        Custody.of(race));
   }
 
   private ObjectTrace(
-      ProgramCode program, StackTraceElement[] stack, int level, List<Operand> operands) {
-    this.program = program;
+      ProgramClasses classes,
+      StackTraceElement[] stack,
+      RacingOperands.Start first,
+      Custody custody) {
+    this.program = new ProgramCode(classes::classFile);
+    this.isOfProject = classes::isOfProject;
     this.stack = stack;
-    Route start = new Route(List.of(), true, false, Root.UNKNOWN);
-    for (Operand operand : operands) {
-      routes.addAll(follow(operand, new Caller(null, null, level), start));
+    Route start = new Route(List.of(), true, false, Root.UNKNOWN, custody);
+    for (Operand operand : first.operands()) {
+      routes.addAll(follow(operand, new Caller(null, null, first.level()), start));
     }
   }
 
   /** Follows the object whose method runs at a level of a stack trace. */
-  static ObjectTrace ofReceiver(ProgramCode program, StackTraceElement[] stack, int level) {
+  static ObjectTrace ofReceiver(ProgramClasses classes, StackTraceElement[] stack, int level) {
+    List<Operand> receivers = receiversOf(new ProgramCode(classes::classFile), stack, level);
+    return new ObjectTrace(
+        classes, stack, new RacingOperands.Start(level + 1, receivers), Custody.NONE);
+  }
+
+  private static List<Operand> receiversOf(
+      ProgramCode program, StackTraceElement[] stack, int level) {
     List<Operand> receivers = new ArrayList<>();
     for (Operand use : program.onLine(stack, level + 1)) {
       if (use.user() instanceof MethodInsnNode call
@@ -102,7 +136,7 @@ final class ObjectTrace {
         receivers.add(new Operand(use.code(), call, Type.getArgumentCount(call.desc)));
       }
     }
-    return new ObjectTrace(program, stack, level + 1, receivers);
+    return receivers;
   }
 
   /** Returns the field nearest to the object on each route that has one. */
@@ -137,10 +171,25 @@ final class ObjectTrace {
   }
 
   /**
+   * Returns the classes of the library's objects between the racing location and what the project
+   * has handed over, innermost first. Returns null unless every route leads to the project's code.
+   */
+  @Nullable List<String> keepers() {
+    return (routes.isEmpty() || !routes.stream().allMatch(route -> route.custody.isHandedOver()))
+        ? null
+        : knownKeepers();
+  }
+
+  /** Returns the classes of the keepers that the routes have passed, wherever they end. */
+  List<String> knownKeepers() {
+    return routes.stream().flatMap(route -> route.custody.classes()).distinct().toList();
+  }
+
+  /**
    * Returns true if the project cannot have shared the object, because it comes from a library's
    * static field, or lies behind an object that only this thread has.
    */
-  boolean isSharedByLibrary(Predicate<String> isOfProject) {
+  boolean isSharedByLibrary() {
     return !routes.isEmpty()
         && routes.stream()
             .allMatch(
@@ -151,7 +200,9 @@ final class ObjectTrace {
                                 route.fields.get(route.fields.size() - 1).className())));
   }
 
-  private List<Route> follow(Operand operand, Caller caller, Route route) {
+  private List<Route> follow(Operand operand, Caller caller, Route before) {
+    Route route =
+        isOfProject.test(nameOf(operand.code())) ? before.in(before.custody.inProject()) : before;
     List<AbstractInsnNode> sources =
         new ArrayList<>(operand.code().sources().operand(operand.user(), operand.depth()));
     if (sources.stream().anyMatch(source -> source instanceof FieldInsnNode)) {
@@ -163,6 +214,9 @@ final class ObjectTrace {
     }
     return sources.stream()
         .filter(source -> source.getOpcode() != Opcodes.ACONST_NULL)
+        .filter(
+            source ->
+                route.custody.classesAtHand().allMatch(type -> program.mayProduce(source, type)))
         .flatMap(source -> follow(operand.code(), source, caller, route).stream())
         .toList();
   }
@@ -184,32 +238,54 @@ final class ObjectTrace {
             before.fields,
             before.isDirect,
             before.isPassedOn || isPassedOn(code, source),
-            Root.UNKNOWN);
+            Root.UNKNOWN,
+            before.custody);
     if (source instanceof MethodInsnNode call) {
       return followCall(code, call, caller, route);
     }
     return switch (source.getOpcode()) {
       case Opcodes.CHECKCAST -> follow(new Operand(code, source, 0), caller, route);
-      case Opcodes.AALOAD -> follow(new Operand(code, source, 1), caller, route);
-      case Opcodes.NEW ->
-          route.isPassedOn
-              ? List.of(route)
-              : followCreation(code, source, caller, route.indirect());
+      case Opcodes.AALOAD ->
+          follow(new Operand(code, source, 1), caller, route.in(route.custody.contained()));
+      case Opcodes.NEW -> followCreation(code, source, caller, route);
       default -> List.of(route);
     };
   }
 
   private List<Route> followParameter(
-      Code code, VarInsnNode parameter, Caller caller, Route route) {
+      Code code, VarInsnNode parameter, Caller caller, Route before) {
+    boolean isReceiver = parameter.var == 0 && (code.method().access & Opcodes.ACC_STATIC) == 0;
+    Route route = isReceiver ? before.in(before.custody.asInstanceOf(nameOf(code))) : before;
     int depth = ProgramCode.depthOf(parameter, code.method());
     Operand call = caller.call;
     if (call != null) {
       Operand argument = new Operand(call.code(), call.user(), depth);
       return follow(argument, Objects.requireNonNull(caller.outer), route);
     } else if (code.method().name.startsWith("lambda$")) {
-      return followAll(capturesOf(code, depth), Caller.UNKNOWN, route);
+      List<Operand> captures = capturesOf(code, depth);
+      // A library's method that runs its own lambda, as with forEach, is still on the stack.
+      boolean isOnStack = !captures.isEmpty() && !route.custody.isHandedOver();
+      return followAll(
+          captures,
+          isOnStack
+              ? new Caller(
+                  null, null, ProgramCode.levelOf(captures.get(0).code(), stack, caller.level + 1))
+              : Caller.UNKNOWN,
+          route);
+    } else if (caller.level >= stack.length) {
+      boolean isArgument = !isReceiver && code.method().name.equals("<init>");
+      return List.of(isArgument ? route.from(Root.CONSTRUCTOR_ARGUMENT) : route);
     }
     int level = caller.level + 1;
+    while (isReceiver
+        && level < stack.length
+        && program.inheritsFromJdk(code.type(), stack[level])) {
+      level++;
+    }
+    if (level > caller.level + 1) {
+      return followAll(
+          receiversOf(program, stack, level - 1), new Caller(null, null, level), route);
+    }
     return followAll(
         program.argumentsFor(parameter, code.method(), stack, level),
         new Caller(null, null, Math.min(level, stack.length)),
@@ -238,9 +314,19 @@ final class ObjectTrace {
       return List.of(route.fields.isEmpty() ? route : route.from(Root.STATIC_FIELD));
     }
     List<Route> stored = followAll(storesTo(field), Caller.UNKNOWN, route);
-    return !stored.isEmpty() && stored.stream().allMatch(one -> one.root == Root.STATIC_FIELD)
-        ? stored
-        : follow(new Operand(code, field, 0), caller, route);
+    if (!stored.isEmpty() && stored.stream().allMatch(one -> one.root == Root.STATIC_FIELD)) {
+      return stored;
+    }
+    boolean wraps =
+        !stored.isEmpty()
+            && stored.stream()
+                .allMatch(
+                    one ->
+                        one.root == Root.CONSTRUCTOR_ARGUMENT && one.fields.equals(route.fields));
+    return follow(
+        new Operand(code, field, 0),
+        caller,
+        route.in(route.custody.through(Holder.of(field), wraps)));
   }
 
   /** Returns the stored values of a final field, or of a private one that is set only once. */
@@ -275,22 +361,39 @@ final class ObjectTrace {
       return (isJdk && arguments > 0 && call.name.matches("unmodifiable.*|requireNonNull"))
           ? follow(new Operand(code, call, arguments - 1), caller, route)
           : List.of(route);
-    } else if (!isJdk && arguments > 0) {
-      return List.of(route); // The result may come from an argument.
+    } else if (!isJdk) {
+      // The result may come from an argument, or from a class that the call does not name.
+      Route hidden = route.in(route.custody.throughUnknownCode());
+      return arguments > 0
+          ? List.of(hidden)
+          : follow(new Operand(code, call, 0), caller, hidden.indirect());
+    } else if (arguments > 0 && REFLECTIVE_READS.contains(call.owner + '.' + call.name)) {
+      return follow(new Operand(code, call, arguments - 1), caller, route.indirect());
     }
-    Route next = isJdk && HolderSearch.VIEWS.contains(call.name) ? route : route.indirect();
+    Route next =
+        HolderSearch.VIEWS.contains(call.name)
+            ? route.in(route.custody.contained())
+            : route.indirect();
     return follow(new Operand(code, call, arguments), caller, next);
   }
 
   /** A new object can reach the race only by itself, or through what its constructor is given. */
   private List<Route> followCreation(
-      Code code, AbstractInsnNode creation, Caller caller, Route route) {
+      Code code, AbstractInsnNode creation, Caller caller, Route before) {
+    Type wrapped = before.custody.wrapped();
+    // The project may share a wrapper that it passes on, but a library's lasts for one call.
+    boolean unwraps = wrapped != null && !(before.isPassedOn && before.custody.isHandedOver());
+    if (before.isPassedOn && !unwraps) {
+      return List.of(before);
+    }
+    Route route = unwraps ? before.indirect().in(before.custody.unwrapped()) : before.indirect();
     List<Operand> given = new ArrayList<>();
     for (AbstractInsnNode insn : code.method().instructions) {
       if (insn instanceof MethodInsnNode call && call.name.equals("<init>")) {
         Type[] types = Type.getArgumentTypes(call.desc);
         for (int i = 0; i < types.length; i++) {
           if (types[i].getSort() >= Type.ARRAY
+              && (!unwraps || types[i].equals(wrapped) || !List.of(types).contains(wrapped))
               && !types[i].getClassName().equals("java.lang.String")
               && code.sources().operand(call, types.length).contains(creation)) {
             given.add(new Operand(code, call, types.length - 1 - i));
@@ -299,8 +402,12 @@ final class ObjectTrace {
       }
     }
     return given.isEmpty()
-        ? List.of(route.from(Root.PRIVATE_OBJECT))
+        ? List.of(before.isPassedOn ? before : route.from(Root.PRIVATE_OBJECT))
         : followAll(given, caller, route);
+  }
+
+  private static String nameOf(Code code) {
+    return code.type().name.replace('/', '.');
   }
 
   private static boolean isPassedOn(Code code, AbstractInsnNode source) {

@@ -32,6 +32,7 @@ final class Owners {
   /** The most levels of nodes between a racing variable and its owner. */
   private static final int LEVELS = 3;
 
+  private final ProgramClasses classes;
   private final ProgramCode program;
 
   /** The owners so far: by structure, by structure and field, and by structure and identity. */
@@ -41,6 +42,7 @@ final class Owners {
   private record Member(String className, String structure) {}
 
   Owners(ProgramClasses classes) {
+    this.classes = classes;
     this.program = new ProgramCode(classes::classFile);
   }
 
@@ -202,7 +204,7 @@ final class Owners {
   private @Nullable Member arrayOnTheWay(RaceRecord race) {
     List<Holder> arrays = new ArrayList<>();
     accessesOf(race)
-        .forEach(access -> arrays.addAll(new ObjectTrace(program, race, access).nearestFields()));
+        .forEach(access -> arrays.addAll(new ObjectTrace(classes, race, access).nearestFields()));
     return arrays.stream()
         .filter(field -> !field.isStatic() && field.type().getDescriptor().startsWith("["))
         .map(field -> memberOf(field.qualifiedName(), race))
@@ -228,8 +230,8 @@ final class Owners {
       }
       Holder holder =
           level < stack.length
-              ? ObjectTrace.ofReceiver(program, stack, level).holder()
-              : new ObjectTrace(program, race, access)
+              ? ObjectTrace.ofReceiver(classes, stack, level).holder()
+              : new ObjectTrace(classes, race, access)
                   .holderIn(className -> !inherits(className, member.className()));
       if (holder != null
           && !holder.name().startsWith("this$")

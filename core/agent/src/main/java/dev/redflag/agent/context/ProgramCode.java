@@ -129,6 +129,26 @@ record ProgramCode(Function<String, @Nullable ParsedClass> files) {
         || (Map.class.isAssignableFrom(object) && Iterable.class.isAssignableFrom(variable));
   }
 
+  /** Returns false if an instruction cannot yield an instance of a class outside the JDK. */
+  boolean mayProduce(AbstractInsnNode source, String className) {
+    List<ParsedClass> wanted = hierarchyOf(className).toList();
+    if (wanted.isEmpty() || (wanted.get(0).access & Opcodes.ACC_INTERFACE) != 0) {
+      return true;
+    } else if (source.getOpcode() == Opcodes.NEW) {
+      return hierarchyOf(((TypeInsnNode) source).desc)
+          .anyMatch(type -> type.name.equals(wanted.get(0).name));
+    }
+    Class<?> declared =
+        source instanceof FieldInsnNode field
+            ? jdkClass(Type.getType(field.desc).getClassName())
+            : null;
+    Class<?> parent = jdkClass(wanted.get(wanted.size() - 1).superName.replace('/', '.'));
+    return declared == null
+        || parent == null
+        || declared.isInterface()
+        || declared.isAssignableFrom(parent);
+  }
+
   private static String elementOf(String arrayType) {
     return arrayType.substring(0, arrayType.length() - 2);
   }
@@ -162,6 +182,17 @@ record ProgramCode(Function<String, @Nullable ParsedClass> files) {
       }
     }
     return uses;
+  }
+
+  /** Returns the first level of a method in a stack trace, from a given one on, or its length. */
+  static int levelOf(Code code, StackTraceElement[] stack, int from) {
+    int level = Math.min(from, stack.length);
+    while (level < stack.length
+        && !(stack[level].getMethodName().equals(code.method.name)
+            && stack[level].getClassName().replace('.', '/').equals(code.type.name))) {
+      level++;
+    }
+    return level;
   }
 
   /** Returns what the caller at a level of a stack trace may have passed as a parameter. */
@@ -225,6 +256,15 @@ record ProgramCode(Function<String, @Nullable ParsedClass> files) {
       }
     }
     return null;
+  }
+
+  /** Returns true if a frame runs a method that a class inherits from a JDK superclass. */
+  boolean inheritsFromJdk(ParsedClass type, StackTraceElement frame) {
+    Class<?> running = jdkClass(frame.getClassName());
+    return running != null
+        && hierarchyOf(type.name)
+            .map(known -> jdkClass(known.superName.replace('/', '.')))
+            .anyMatch(parent -> parent != null && running.isAssignableFrom(parent));
   }
 
   /** Returns a class and its superclasses outside the JDK, given an internal or a binary name. */

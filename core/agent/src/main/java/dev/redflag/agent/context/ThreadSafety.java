@@ -5,6 +5,7 @@ import dev.redflag.instrument.classfile.RecordedMethod;
 import dev.redflag.instrument.config.AnnotatedCode;
 import dev.redflag.instrument.roles.RoleFact;
 import java.util.List;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -12,14 +13,16 @@ import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** What the class file of a library's class shows about its use by several threads. */
+/** What the class file of a library's class shows about the use of an instance by threads. */
 enum ThreadSafety {
   /** The class is annotated as not thread-safe. */
   DECLARED_UNSAFE,
-  /** The class is annotated as thread-safe or immutable, or it synchronizes in some way. */
+  /** The class is annotated as thread-safe or immutable, or its instances synchronize. */
   INTENDED,
   /** Nothing in the class suggests that it was written for several threads. */
   NO_SIGN;
+
+  private static final String ATOMICS = "java/util/concurrent/atomic/";
 
   static ThreadSafety of(ClassNode code) {
     List<String> annotations =
@@ -32,9 +35,28 @@ enum ThreadSafety {
     boolean intended =
         annotations.stream().anyMatch(RoleFact.THREAD_SAFE::lists)
             || annotations.stream().anyMatch(RoleFact.SINGLETON::lists)
-            || code.fields.stream().anyMatch(ThreadSafety::synchronizes)
-            || code.methods.stream().anyMatch(ThreadSafety::synchronizes);
+            || code.fields.stream()
+                .anyMatch(field -> (field.access & Opcodes.ACC_STATIC) == 0 && synchronizes(field))
+            || code.methods.stream()
+                .anyMatch(method -> mayGuardInstance(method) && synchronizes(method));
     return intended ? INTENDED : NO_SIGN;
+  }
+
+  /**
+   * The body of a lambda is static even if an instance method declares it. A constructor counts if
+   * it creates something that synchronizes, but not if it only draws a number from a counter.
+   */
+  private static boolean mayGuardInstance(MethodNode method) {
+    if ((method.access & Opcodes.ACC_STATIC) != 0) {
+      return (method.access & Opcodes.ACC_SYNTHETIC) != 0;
+    }
+    return !method.name.equals("<init>")
+        || Stream.of(method.instructions.toArray())
+            .anyMatch(
+                insn ->
+                    insn instanceof MethodInsnNode call
+                        && synchronizes(call)
+                        && (call.name.equals("<init>") || !call.owner.startsWith(ATOMICS)));
   }
 
   private static boolean synchronizes(FieldNode field) {
@@ -58,8 +80,7 @@ enum ThreadSafety {
 
   /** A serializer reads the atomic values that it is given, without being thread-safe itself. */
   private static boolean synchronizes(MethodInsnNode call) {
-    boolean readsAtomic =
-        call.owner.startsWith("java/util/concurrent/atomic/") && call.name.equals("get");
+    boolean readsAtomic = call.owner.startsWith(ATOMICS) && call.name.equals("get");
     return !readsAtomic && synchronizes(call.owner);
   }
 

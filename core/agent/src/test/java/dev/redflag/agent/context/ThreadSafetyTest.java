@@ -31,6 +31,13 @@ class ThreadSafetyTest {
     synchronized void run() {}
   }
 
+  static final class Numbered {
+    static final AtomicInteger CREATED = new AtomicInteger();
+    final int number = CREATED.incrementAndGet();
+
+    static synchronized void register() {}
+  }
+
   @NotThreadSafe
   static final class Declared {
     volatile boolean closed;
@@ -47,6 +54,11 @@ class ThreadSafetyTest {
     assertThat(of(Cache.class)).isEqualTo(ThreadSafety.INTENDED);
     assertThat(of(Counter.class)).isEqualTo(ThreadSafety.INTENDED);
     assertThat(of(Guarded.class)).isEqualTo(ThreadSafety.INTENDED);
+  }
+
+  @Test
+  void staticMembersAndConstructorsSayNothingAboutAnInstance() throws IOException {
+    assertThat(of(Numbered.class)).isEqualTo(ThreadSafety.NO_SIGN);
   }
 
   @Test

@@ -251,7 +251,14 @@ public final class FindingText {
     if (context.jar() != null && context.origin() == Origin.DEPENDENCY) {
       line("Dependency: " + context.jar());
     } else if (context.jar() != null && object != null) {
-      line("Shared object: " + object.type() + " from " + context.jar());
+      // An array or a JDK object comes from a module of the JDK, or else from the project.
+      boolean isPassed =
+          object.type().equals(finding.variable())
+              && !context.jar().matches("(java|jdk)\\.[a-z.]+(?<!\\.jar)");
+      line(
+          isPassed
+              ? "Passed to: " + context.jar()
+              : "Shared object: " + object.type() + " from " + context.jar());
     }
     if (context.inTestCode()) {
       line("Scope: the variable and both accesses are in test code");

@@ -7,6 +7,7 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.CheckedRanges;
@@ -106,6 +107,7 @@ public final class ProgressionHooks {
       int end = Math.min(to, shadow.length());
       int i = from < 0 ? from + stride : from;
       int first = i;
+      int added = t.history.added();
       boolean isRepetition = cached;
       while (i >= 0 && i < end) {
         if ((WORDS || cached) && FAST_PATH.isRedundantAccess(t, shadow, i, write)) {
@@ -115,6 +117,7 @@ public final class ProgressionHooks {
           i = checkFrom(array, shadow, i, end, stride, t, site, write);
         }
       }
+      Stacks.noteObject(t, added, array);
       if (isRepetition && i != first) {
         CheckedRanges.noteRepetition(t, FAST_PATH, shadow, first, write);
       }

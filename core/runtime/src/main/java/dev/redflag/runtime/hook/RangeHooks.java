@@ -11,6 +11,7 @@ import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.CheckedRanges;
@@ -106,6 +107,7 @@ public final class RangeHooks {
         }
         return;
       }
+      int added = t.history.added();
       for (int i = begin; i < end; i++) {
         i = DETECTOR.run(t, shadow, i, end, site, write);
         if (WORDS) {
@@ -118,6 +120,7 @@ public final class RangeHooks {
           Races.element(t, array, i, site, write);
         }
       }
+      Stacks.noteObject(t, added, array);
       if (raced && AccessChecks.isRecorded(t, site)) {
         RacedRanges.add(t, key, site, begin, end);
       } else if (cached && AccessChecks.isRecorded(t, site)) {

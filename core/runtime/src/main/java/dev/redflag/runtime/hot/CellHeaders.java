@@ -108,7 +108,7 @@ final class CellHeaders {
 
   /** Numbers often have a constant distance, which must not show in any bits of their hashes. */
   @ForceInline
-  private static int hash(long number) {
+  static int hash(long number) {
     int spread = ((int) number * SPREAD) & Integer.MAX_VALUE;
     return ((spread ^ (spread >>> 16)) * MIX) & Integer.MAX_VALUE;
   }

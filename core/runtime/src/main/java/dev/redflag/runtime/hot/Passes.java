@@ -32,18 +32,20 @@ public final class Passes {
     return has(t, site) || trySkipSampled(t, site);
   }
 
-  /** Takes the stack trace of an access at a hot site, if the sampler wants it. */
+  /** Takes the stack trace of an access to the object with a cell, if the sampler wants it. */
   @ForceInline
-  static void remember(ThreadState t, int site) {
+  static void remember(ThreadState t, long cell, int site) {
     if (!has(t, site)) {
-      rememberSampled(t, site);
+      rememberSampled(t, cell, site);
     }
   }
 
   @DontInline
-  private static void rememberSampled(ThreadState t, int site) {
+  private static void rememberSampled(ThreadState t, long cell, int site) {
     if (!trySkipSampled(t, site)) {
+      int added = t.history.added();
       Stacks.remember(t, site);
+      t.history.noteObject(added, CellHeaders.hash(cell));
     }
   }
 

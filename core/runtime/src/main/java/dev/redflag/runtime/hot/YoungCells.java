@@ -151,7 +151,7 @@ public final class YoungCells {
     }
     HotCounts.YOUNG_OBJECTS.add();
     Survivors.onCreate(object, number, site);
-    Passes.remember(t, site);
+    Passes.remember(t, number, site);
     return true;
   }
 
@@ -203,7 +203,7 @@ public final class YoungCells {
         != CellRing.key(number, t.number)) {
       return false;
     }
-    Passes.remember(t, site);
+    Passes.remember(t, number, site);
     return true;
   }
 }

@@ -81,16 +81,23 @@ final class AccessRecords {
     private final boolean write;
     private final @Nullable History history;
     private final History.@Nullable Entry entry;
+    private final boolean isOfOtherObject;
     private final String thread;
     private final Values.Seen seen;
     private final @Nullable String synchronization;
 
-    Earlier(PriorAccess prior, @Nullable Object holder, int index) {
+    /**
+     * Looks the access up.
+     *
+     * @param object the identity hash of the racing object; 0 if it is not known
+     */
+    Earlier(PriorAccess prior, int object, @Nullable Object holder, int index) {
       number = Epoch.site(prior.word);
       site = Sites.site(number);
       write = prior.write;
       history = Histories.find(prior.word);
-      entry = history == null ? null : history.find(prior.word);
+      entry = history == null ? null : history.find(prior.word, object);
+      isOfOtherObject = entry != null && entry.isOfOtherObject(object);
       work = workOf(history, entry);
       thread = history == null ? "unknown" : history.threadName;
       seen = entry == null ? Values.Seen.NOTHING : Values.remembered(entry, holder, index);
@@ -100,7 +107,7 @@ final class AccessRecords {
 
     /** Returns whether the history has an entry for this very access. */
     boolean isRemembered() {
-      return entry != null;
+      return entry != null && !isOfOtherObject;
     }
 
     /**
@@ -119,13 +126,14 @@ final class AccessRecords {
     }
 
     boolean hasWholeStack() {
-      return stackOf(site, entry) != null;
+      return !isOfOtherObject && stackOf(site, entry) != null;
     }
 
     AccessRecord describe() {
       StackTraceElement[] stack = stackOf(site, entry);
-      boolean whole = stack != null;
-      if (!whole && history != null) {
+      boolean isOfEpoch = stack != null;
+      boolean whole = isOfEpoch && !isOfOtherObject;
+      if (!isOfEpoch && history != null) {
         stack = stackOf(site, history.latestAt(number));
       }
       if (stack == null) {
@@ -138,7 +146,7 @@ final class AccessRecords {
           creation(history),
           stack,
           whole,
-          whole && entry != null ? entry.locks : null,
+          isOfEpoch && entry != null ? entry.locks : null,
           site == null ? null : site.operation(),
           synchronization,
           whole ? seen.value() : null,

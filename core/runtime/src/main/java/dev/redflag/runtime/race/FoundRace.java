@@ -28,7 +28,11 @@ record FoundRace(
     implements RaceScreen.Capture {
 
   AccessRecords.Earlier earlier() {
-    return new AccessRecords.Earlier(t.prior, kind == LocationKind.OBJECT ? null : holder, index);
+    return new AccessRecords.Earlier(
+        t.prior,
+        System.identityHashCode(holder),
+        kind == LocationKind.OBJECT ? null : holder,
+        index);
   }
 
   Occurrence capture(AccessRecords.Earlier earlier) {

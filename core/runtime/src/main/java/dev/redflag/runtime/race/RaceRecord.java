@@ -3,6 +3,7 @@ package dev.redflag.runtime.race;
 import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.work.Attribution;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -147,6 +148,22 @@ public record RaceRecord(
       String replaced) {
     /** The name of a thread of which nothing is known but that it wrote a value. */
     public static final String UNSEEN = "a thread that was not seen";
+
+    /** Returns this access with only its own frame. */
+    public AccessRecord withoutCallers() {
+      return new AccessRecord(
+          write,
+          site,
+          thread,
+          threadCreation,
+          Arrays.copyOf(stack, 1),
+          false,
+          locks,
+          operation,
+          synchronization,
+          value,
+          replaced);
+    }
 
     AccessRecord withValue(String newValue, String newReplaced) {
       return new AccessRecord(

@@ -12,6 +12,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.PriorAccess;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class Races {
 
   /** Repetitions of a race at each of which its missing earlier stack is looked for. */
   private static final int LOOKS = 64;
+
+  /** Sites whose races could not be recorded at the end of a stack, by their lowest bits. */
+  private static final int[] OVERFLOWED = new int[64];
 
   private Races() {}
 
@@ -174,7 +178,7 @@ public final class Races {
             t,
             new Occurrence.Location(LocationKind.STATIC, "", -1, 0),
             new AccessRecords.Current(t, site, true, Values.Seen.NOTHING),
-            new AccessRecords.Earlier(t.prior, null, -1),
+            new AccessRecords.Earlier(t.prior, 0, null, -1),
             null)
         .describe();
   }
@@ -191,6 +195,7 @@ public final class Races {
   public static void forget() {
     synchronized (TALLIES) {
       TALLIES.clear();
+      Arrays.fill(OVERFLOWED, 0);
       Repeats.clear();
     }
   }
@@ -228,10 +233,39 @@ public final class Races {
       String variable = b.declaringName + "." + b.field.name();
       record(t, kind, variable, -1, site, moment.writes(), target, moment);
     } catch (Throwable error) {
-      Faults.caught("report of a field", error);
+      failToReport(site, "report of a field", error);
     } finally {
       t.inRuntime = outer;
     }
+  }
+
+  private static void failToReport(int site, String place, Throwable error) {
+    if (error instanceof StackOverflowError) {
+      OVERFLOWED[site & (OVERFLOWED.length - 1)] = site;
+    }
+    Faults.caught(place, error);
+  }
+
+  /** Returns a site that has raced without a record, because the stack was full; or else null. */
+  public static Site unreportedSite() {
+    synchronized (TALLIES) {
+      for (int site : OVERFLOWED) {
+        if (site != 0 && !isRecorded(site)) {
+          return Sites.site(site);
+        }
+      }
+    }
+    return null;
+  }
+
+  private static boolean isRecorded(int site) {
+    for (Map.Entry<Key, Tally> entry : TALLIES.entrySet()) {
+      Key key = entry.getKey();
+      if ((key.low == site || key.high == site) && entry.getValue().record != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean tryCountRepeat(ThreadState t, int site, int variable) {
@@ -249,7 +283,7 @@ public final class Races {
       Binding b = SiteBindings.binding(site);
       record(t, null, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
-      Faults.caught("report of a field", error);
+      failToReport(site, "report of a field", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -277,7 +311,7 @@ public final class Races {
     try {
       record(t, target, declaring, field, site, write);
     } catch (Throwable error) {
-      Faults.caught("report of a field", error);
+      failToReport(site, "report of a field", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -312,7 +346,7 @@ public final class Races {
       String type = array.getClass().getTypeName();
       record(t, LocationKind.ARRAY, type, index, site, write, array, moment);
     } catch (Throwable error) {
-      Faults.caught("report of an array element", error);
+      failToReport(site, "report of an array element", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -339,7 +373,7 @@ public final class Races {
       boolean writes = write || t.jdk.readsForWrite || (call != null && "put".equals(call.field()));
       record(t, LocationKind.OBJECT, owner, -1, site, writes, object, null);
     } catch (Throwable error) {
-      Faults.caught("report of an object", error);
+      failToReport(site, "report of an object", error);
     } finally {
       t.inRuntime = outer;
     }

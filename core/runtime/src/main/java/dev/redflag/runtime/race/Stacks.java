@@ -82,6 +82,18 @@ public final class Stacks {
     }
   }
 
+  /**
+   * Ties the stack traces that a check has just taken to the object that it has checked.
+   *
+   * @param added how many accesses the thread's history had before the check
+   */
+  @ForceInline
+  public static void noteObject(ThreadState t, int added, Object object) {
+    if (t.history.added() != added) {
+      t.history.noteObject(added, System.identityHashCode(object));
+    }
+  }
+
   /** Counts an access if its stack trace is certainly not wanted, and returns whether it did. */
   @ForceInline
   public static boolean trySkip(ThreadState t, int site) {

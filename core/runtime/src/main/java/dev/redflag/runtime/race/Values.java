@@ -57,13 +57,15 @@ public final class Values {
    */
   public static void note(
       ThreadState t, int added, Object holder, int index, int site, Moment moment) {
-    if (t.history.added() != added && !leftOut && !t.inRuntime) {
-      noteNow(t, holder, index, site, moment);
+    if (t.history.added() != added && !t.inRuntime) {
+      noteNow(t, added, holder, index, site, moment);
     }
   }
 
   @DontInline
-  private static void noteNow(ThreadState t, Object holder, int index, int site, Moment moment) {
+  private static void noteNow(
+      ThreadState t, int added, Object holder, int index, int site, Moment moment) {
+    Stacks.noteObject(t, added, holder);
     boolean outer = t.enterRuntime();
     try {
       Seen seen = seen(holder, index, site, moment);

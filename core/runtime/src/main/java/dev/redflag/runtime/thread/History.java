@@ -72,6 +72,9 @@ public final class History {
     /** Which location {@link #value} and {@link #replaced} are of; 0 where there are none. */
     private volatile int place;
 
+    /** The identity hash of the accessed object; 0 if it is not known. */
+    private volatile int object;
+
     private String value;
     private String replaced;
 
@@ -93,6 +96,11 @@ public final class History {
         return frames;
       }
       return (StackTraceElement[]) c;
+    }
+
+    /** Returns true if the access is known to have used another object than the one with a hash. */
+    public boolean isOfOtherObject(int hash) {
+      return hash != 0 && object != 0 && object != hash;
     }
 
     /** Which location the values are of; 0 where there are none. */
@@ -203,6 +211,18 @@ public final class History {
     return added;
   }
 
+  /**
+   * Notes the object of the latest accesses. Called by the owner only.
+   *
+   * @param since what {@link #added} returned before these accesses
+   */
+  public void noteObject(int since, int hash) {
+    Entry[] ring = entries;
+    for (int i = 1; ring != null && i <= Math.min(added - since, ring.length); i++) {
+      ring[(cursor - i) & (ring.length - 1)].object = hash;
+    }
+  }
+
   /** Notes what the access saw that was remembered last. Called by the owner only. */
   public void noteValue(int place, String value, String replaced) {
     Entry[] ring = entries;
@@ -231,16 +251,28 @@ public final class History {
 
   /** The remembered access with exactly this word, or null. */
   public Entry find(long word) {
+    return find(word, 0);
+  }
+
+  /**
+   * Returns a remembered access with exactly this word, or null. A site can access many objects in
+   * one epoch, so an access to the object with the given identity hash is preferred.
+   */
+  public Entry find(long word, int object) {
     Entry[] ring = entries;
     if (ring == null) {
       return null;
     }
+    Entry other = null;
     for (Entry e : ring) {
       if (e != null && e.word == word && !e.isForgotten()) {
-        return e;
+        if (!e.isOfOtherObject(object)) {
+          return e;
+        }
+        other = e;
       }
     }
-    return null;
+    return other;
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
@@ -77,8 +78,16 @@ public final class StateChecks {
   public static void check(
       ThreadState t, TableShadow shadow, int location, String name, boolean write, int site) {
     nameIfNeeded(t, shadow, name);
+    int added = t.history.added();
     if (recordAccess(t, shadow, location, write, site)) {
       Races.state(t, shadow.get(), name, site, write);
+    }
+    noteObject(t, added, shadow);
+  }
+
+  private static void noteObject(ThreadState t, int added, TableShadow shadow) {
+    if (t.history.added() != added) {
+      Stacks.noteObject(t, added, shadow.get());
     }
   }
 
@@ -139,6 +148,7 @@ public final class StateChecks {
       return;
     }
     int end = Math.min(to, shadow.length());
+    int added = t.history.added();
     for (int i = Math.max(from, 0); i < end; i++) {
       if (end - i < TableShadow.SHORT_RANGE && isRedundant(t, shadow, i, write)) {
         continue;
@@ -146,7 +156,9 @@ public final class StateChecks {
       if (WORDS
           && end - i > 1
           && t.jdk.doubtOfReads == null
-          && (array != null || DIRECT_BYTES.equals(name))) {
+          && (array != null
+              || DIRECT_BYTES.equals(name)
+              || (SEGMENT_BYTES.equals(name) && end - i > Long.BYTES))) {
         i = DETECTOR.run(t, shadow, i, end, site, write);
         if (i >= end) {
           break;
@@ -160,6 +172,7 @@ public final class StateChecks {
         }
       }
     }
+    noteObject(t, added, shadow);
   }
 
   /** Records an access, and returns true if it races. The caller must then report the race. */

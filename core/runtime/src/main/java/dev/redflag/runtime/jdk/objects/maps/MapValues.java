@@ -10,6 +10,7 @@ import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.race.Races;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.ValueShadow;
@@ -135,6 +136,7 @@ public final class MapValues {
     if (opaqueKey != null && !StateChecks.isRedundant(t, locations, location, write)) {
       OpaqueKeys.record(t, map, site, opaqueKey);
     }
+    int added = t.history.added();
     if (StateChecks.recordAccess(t, locations, location, write, site)) {
       if (opaqueKey != null && t.prior.doubt == null) {
         t.prior.doubt = OpaqueKeys.doubt(t, map, opaqueKey);
@@ -144,6 +146,7 @@ public final class MapValues {
       }
       Races.state(t, map, ClassEffects.readOf(map).reported(), site, write);
     }
+    Stacks.noteObject(t, added, map);
   }
 
   /** After a write of the structure, discards the shadows of the values if the map outgrew them. */
