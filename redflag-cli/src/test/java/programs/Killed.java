@@ -7,6 +7,10 @@ import java.io.UncheckedIOException;
 final class Killed {
   private Killed() {}
 
+  public static void main(String[] args) throws InterruptedException {
+    now();
+  }
+
   static void now() throws InterruptedException {
     try {
       new ProcessBuilder("sh", "-c", "kill -9 " + ProcessHandle.current().pid()).start().waitFor();

@@ -19,9 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code redflag run} as a user has it: the command's jar, the agent's, and real processes. */
@@ -102,6 +105,37 @@ class LaunchIT {
     Outcome outcome = run("run", java, "-cp", PROGRAMS, "programs.Racy", "0", "kill");
     assertThat(outcome.status()).isEqualTo(137);
     assertThat(outcome.stderr()).contains(RACE, "Redflag: 1 finding in 1 JVM");
+  }
+
+  @Tag("full")
+  @Test
+  void aKilledJvmFailsTheRunAlthoughItsScriptSucceeds() throws Exception {
+    Outcome outcome = run("run", "--", "sh", "-c", shell("programs.Killed") + " | cat");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(70);
+    assertThat(outcome.stderr()).contains("1 JVM crashed or was killed", "exit status 70");
+  }
+
+  @Tag("full")
+  @Test
+  void aJvmThatHaltsItselfInAScriptHasBeenChecked() throws Exception {
+    String script = shell("programs.Racy 3 halt") + "; true";
+    Outcome outcome = run("run", "--exit-code", "0", "--", "sh", "-c", script);
+    assertThat(outcome.stderr()).contains(RACE).doesNotContain("was killed");
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @CsvSource({
+    "programs.Racy, 66, a data race was found",
+    "programs.Clean, 64, a report could not be written"
+  })
+  void theLastLineNamesTheRealStatusIfAReportCannotBeWritten(String main, int status, String reason)
+      throws Exception {
+    Path json = folder.resolve("findings.json");
+    Outcome outcome =
+        run("run", "--json", json.toString(), "--", "sh", "-c", shell(main) + "; mkdir " + json);
+    assertThat(outcome.status()).isEqualTo(status);
+    assertThat(outcome.stderr()).endsWith("; exit status " + status + " because " + reason + "\n");
   }
 
   @Test

@@ -295,12 +295,12 @@ public final class Launch {
       System.err.print(Colors.forStandardError(unreported.blocks()));
     }
     LaunchResult result =
-        new LaunchResult(options, run, verdict, outcome.attached(), trial.status());
+        new LaunchResult(options, run, verdict, outcome.attached(), trial.status(), written);
     System.err.print(
         result.text(
             UseReport.text(launch.suppressions().uses(run), options.verbose()),
             new ReplayCommand(given, command)));
-    return trial.status() == 0 && !written ? ExitStatus.WRONG_USE : result.status();
+    return result.status();
   }
 
   private String whyNoJvm(Trial trial) {

@@ -16,12 +16,21 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param jvms the number of JVMs that were checked
  * @param programStatus the exit status of the command
+ * @param isWritten whether all requested reports were written
  */
 @NullMarked
-record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int programStatus) {
+record LaunchResult(
+    Options options, Run run, Verdict verdict, int jvms, int programStatus, boolean isWritten) {
   /** Returns the program's status if it failed, and otherwise the status of the verdict. */
   int status() {
-    return programFailed() ? programStatus : ExitStatus.of(verdict, options.exitCode());
+    if (programFailed()) {
+      return programStatus;
+    }
+    return failsOnlyForReport() ? ExitStatus.WRONG_USE : ExitStatus.of(verdict, options.exitCode());
+  }
+
+  private boolean failsOnlyForReport() {
+    return !isWritten && ExitStatus.of(verdict, options.exitCode()) == ExitStatus.FINE;
   }
 
   private boolean programFailed() {
@@ -46,7 +55,9 @@ record LaunchResult(Options options, Run run, Verdict verdict, int jvms, int pro
             : "; exit status "
                 + status()
                 + " because "
-                + verdict.reason(run, options.reporting().policy());
+                + (failsOnlyForReport()
+                    ? "a report could not be written"
+                    : verdict.reason(run, options.reporting().policy()));
     return findings
         + (needsSummary(text) ? summary(text) : "")
         + suppressionUses

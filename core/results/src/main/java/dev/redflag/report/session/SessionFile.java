@@ -51,7 +51,7 @@ public final class SessionFile {
     String jvm = pid + "\n" + System.getProperty("java.version") + "\n" + command() + "\n";
     Files.writeString(
         folder.resolve(name + ATTACHED), Printable.wellFormed(jvm), StandardOpenOption.CREATE_NEW);
-    TestJvmMark.leaveIfRunner(folder, command());
+    TestJvmMark.leaveAtStart(folder, command());
     return new SessionFile(folder, name);
   }
 
@@ -137,9 +137,12 @@ public final class SessionFile {
     }
   }
 
-  /** Records that the JVM is halted with an error, as Surefire halts one that has timed out. */
+  /**
+   * Records that the JVM is halted with an error. That is how Surefire ends a test JVM that has
+   * timed out. Any other JVM has chosen its own end.
+   */
   public void markAborted() {
-    aborted = true;
+    aborted = TestJvmMark.exists(folder, Long.toString(ProcessHandle.current().pid()));
   }
 
   private void markWriting() {

@@ -43,6 +43,8 @@ public final class SessionFolder implements AutoCloseable {
    * @param runs what the others found
    * @param unwritten number of JVMs that failed to write their findings
    * @param killed number of test JVMs that did not end normally
+   * @param died number of other JVMs that are gone without a final report, unless a test started
+   *     them
    * @param unreported the races that a JVM captured but had no time to report
    * @param failedStarts for each JVM in which the agent could not start, the reason as a clause
    */
@@ -52,20 +54,22 @@ public final class SessionFolder implements AutoCloseable {
       List<Run> runs,
       int unwritten,
       int killed,
+      int died,
       List<Finding> unreported,
       List<String> failedStarts) {
     /** Returns this outcome with suppressions applied to the races that no JVM reported. */
     public Outcome suppressing(Suppressions suppressions) {
       List<Finding> applied = unreported.stream().map(suppressions::apply).toList();
-      return new Outcome(attached, silent, runs, unwritten, killed, applied, failedStarts);
+      return new Outcome(attached, silent, runs, unwritten, killed, died, applied, failedStarts);
     }
 
     /** Merges the runs, and adds notices about the JVMs whose findings are missing. */
     public Run merged(Tool ofNone) {
       List<Run> all = new ArrayList<>(runs);
-      if (silent > killed) { // a JVM that was halted has written each finding that it had
+      if (silent > killed + died) {
         String text =
-            Plural.of(silent - killed, "JVM") + " left no final report (killed, or still running).";
+            Plural.of(silent - killed - died, "JVM")
+                + " left no final report (killed by a test, or still running).";
         all.add(new Run(ofNone, List.of(), Coverage.NONE).withNotice(Notice.Kind.WARNING, text));
       }
       if (!unreported.isEmpty()) {
@@ -88,6 +92,13 @@ public final class SessionFolder implements AutoCloseable {
                 Plural.of(killed, "test JVM")
                     + " timed out, crashed or was killed, so the remaining tests were not checked."
                     + " The agent slows tests down; raise the timeout if there is one.");
+      }
+      if (died > 0) {
+        run =
+            run.withNotice(
+                Notice.Kind.INCOMPLETE,
+                Plural.of(died, "JVM")
+                    + " crashed or was killed, so the rest of the program was not checked.");
       }
       return unwritten == 0
           ? run
@@ -142,15 +153,23 @@ public final class SessionFolder implements AutoCloseable {
     int attached = 0;
     int unwritten = 0;
     int killed = 0;
+    int died = 0;
     for (Path mark : Directories.list(folder, SessionFile.PREFIX + "*" + SessionFile.ATTACHED)) {
       attached++;
       String name = mark.getFileName().toString();
       String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
       Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
-      unwritten += Files.exists(folder.resolve(jvm + SessionFile.WRITING)) ? 1 : 0;
-      if (TestJvmMark.exists(folder, jvm.split("-", -1)[1])
-          && !Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
-        killed++;
+      String pid = jvm.split("-", -1)[1];
+      // Asked first, because the JVM may end normally at any moment.
+      boolean isGone = ProcessHandle.of(Long.parseLong(pid)).isEmpty();
+      boolean isWriting = Files.exists(folder.resolve(jvm + SessionFile.WRITING));
+      unwritten += isWriting ? 1 : 0;
+      if (!Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {
+        if (TestJvmMark.exists(folder, pid)) {
+          killed++;
+        } else if (isGone && !isWriting && !TestJvmMark.isOfChild(folder, pid)) {
+          died++;
+        }
       }
       // Read first: a running JVM empties these files after it has written its findings.
       captured.addAll(CapturedRaces.read(folder.resolve(jvm + SessionFile.CAPTURED)));
@@ -166,7 +185,8 @@ public final class SessionFolder implements AutoCloseable {
     List<Finding> unreported = captured.isEmpty() ? List.of() : Findings.merge(captured);
     List<String> failed = failedStarts();
     int jvms = attached == 0 ? failed.size() : attached; // One that fails late has both marks.
-    return new Outcome(jvms, attached - runs.size(), runs, unwritten, killed, unreported, failed);
+    return new Outcome(
+        jvms, attached - runs.size(), runs, unwritten, killed, died, unreported, failed);
   }
 
   /** Reads the files of {@code FailedStart}, which hold a reason, a command and a class path. */

@@ -3,6 +3,7 @@ package dev.redflag.report.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.report.Samples;
 import dev.redflag.report.session.SessionFolder.Outcome;
 import java.io.IOException;
@@ -24,6 +25,24 @@ class SessionFolderTest {
       assertThat(outcome.attached()).isEqualTo(2);
       assertThat(outcome.silent()).isEqualTo(1);
       assertThat(outcome.runs()).containsExactly(Samples.run());
+    }
+  }
+
+  @Test
+  void aJvmThatIsGoneWithoutItsReportMakesTheRunIncompleteUnlessATestStartedIt()
+      throws IOException {
+    String pid = Integer.toString(Integer.MAX_VALUE); // No process has it.
+    try (SessionFolder session = SessionFolder.create()) {
+      SessionFile.enter(session.path());
+      assertThat(session.outcome().died()).as("running").isZero();
+
+      Files.createFile(session.path().resolve("jvm-" + pid + "-0.attached"));
+      assertThat(session.outcome().merged(Samples.run().tool()).notices())
+          .extracting(Notice::kind)
+          .contains(Notice.Kind.INCOMPLETE);
+
+      Files.createFile(session.path().resolve("child-" + pid));
+      assertThat(session.outcome().died()).as("started by a test").isZero();
     }
   }
 
