@@ -1,7 +1,6 @@
 package dev.redflag.predict;
 
 import dev.redflag.analysis.finding.Frames;
-import dev.redflag.predict.runtime.detector.ScheduleThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.sync.SyncObject;
 import dev.redflag.runtime.sync.SyncTable;
@@ -86,7 +85,7 @@ final class BlockedThreads {
   /** Returns a number that changes when a blocked thread takes a lock, or blocks again. */
   static long progressOf(ThreadState t) {
     ThreadInfo info = infoOf(t);
-    return ScheduleThread.progress(t)
+    return t.locks.acquisitions()
         + (info == null ? 0 : info.getBlockedCount() + info.getWaitedCount());
   }
 

@@ -1,6 +1,5 @@
 package dev.redflag.predict;
 
-import dev.redflag.predict.runtime.detector.ScheduleThread;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.LinkedHashMap;
@@ -65,7 +64,7 @@ final class CarrierWatch {
   private static long progressOf(ThreadState t, Thread carrier) {
     return switch (t.thread.getState()) {
       // The JVM wakes a thread at a monitor periodically, which takes processor time.
-      case BLOCKED -> Integer.toUnsignedLong(ScheduleThread.progress(t));
+      case BLOCKED -> Integer.toUnsignedLong(t.locks.acquisitions());
       // A thread that waits for a class initializer counts as runnable.
       case WAITING, RUNNABLE -> VirtualThreads.cpuTimeOf(carrier);
       case NEW, TIMED_WAITING, TERMINATED -> -1;

@@ -47,7 +47,7 @@ final class DeadlockWatchdog implements Runnable {
       "a static initializer must not use a subclass, or wait for a lock or a thread, that needs its class;"
           + " move that code to a separate holder class, or initialize the classes in one thread before other threads use them";
 
-  /** Whether every deadlock is wanted, and not only one in which the JVM hangs. */
+  /** Whether a deadlock is reported at once, and not only if the JVM hangs or ends in it. */
   private final boolean reportsAll;
 
   private final @Nullable HangLimit hangs;
@@ -80,9 +80,12 @@ final class DeadlockWatchdog implements Runnable {
       Instrumentation instrumentation, boolean reportsAll, @Nullable HangLimit hangs) {
     DeadlockWatchdog watchdog = new DeadlockWatchdog(instrumentation, reportsAll, hangs);
     OwnThread.start("Redflag deadlock watchdog", watchdog);
-    if (reportsAll) {
-      JvmEnd.beforeReport(watchdog::checkAtExit);
-    }
+    JvmEnd.beforeReport(watchdog::checkAtExit);
+  }
+
+  /** Reports the deadlocks of a JVM that is ending, and that has had no watchdog. */
+  static void checkOnce(Instrumentation instrumentation) {
+    new DeadlockWatchdog(instrumentation, false, null).checkAtExit();
   }
 
   @Override
@@ -107,10 +110,13 @@ final class DeadlockWatchdog implements Runnable {
     }
   }
 
-  /** Finds a deadlock of daemon threads that began just before the JVM ends. */
+  /** Reports the deadlocks in which the JVM ends, even those that have only just begun. */
   private void checkAtExit() {
     for (int i = 0; i < 4 && (poll() || (i == 0 && initializers.isUndecided())); i++) {
       pause(PERIOD_AT_EXIT_MILLIS);
+    }
+    if (!reportsAll) {
+      presentDeadlocks().forEach(Races::publish);
     }
   }
 
@@ -144,10 +150,8 @@ final class DeadlockWatchdog implements Runnable {
     Map<ThreadState, Long> now = new HashMap<>(initializers.poll(threads));
     boolean awaitsClass = !now.isEmpty();
     for (ThreadState t : threads) {
-      // Only the option deadlocks counts the locks that a virtual thread takes.
-      if ((reportsAll || (BlockedThreads.MANAGEMENT && !t.virtual))
-          && (BlockedThreads.isBlocked(t.thread)
-              || (awaitsClass && t.thread.getState() == Thread.State.WAITING))) {
+      if (BlockedThreads.isBlocked(t.thread)
+          || (awaitsClass && t.thread.getState() == Thread.State.WAITING)) {
         now.put(t, BlockedThreads.progressOf(t));
       }
     }

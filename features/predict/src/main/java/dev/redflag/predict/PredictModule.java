@@ -1,5 +1,6 @@
 package dev.redflag.predict;
 
+import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.mode.Analyses;
 import dev.redflag.agent.mode.FeatureModule;
 import dev.redflag.agent.mode.FullRun;
@@ -35,8 +36,11 @@ public final class PredictModule implements FeatureModule {
   public void onStarted(EndReport report) {
     if (run != null) {
       boolean reportsAll = run.options().schedule().deadlocks();
+      boolean isOrdinary = isOrdinary(run.options());
       HangLimit hangs =
-          isOrdinaryRunOfDeep(run) ? new HangLimit(run.context().tests(), report) : null;
+          (isOrdinary && run.options().deep() != null)
+              ? new HangLimit(run.context().tests(), report)
+              : null;
       if (reportsAll || hangs != null) {
         ThreadState t = Threads.current();
         boolean outer = t.enterRuntime(); // The watchdog is no thread of the program.
@@ -45,15 +49,15 @@ public final class PredictModule implements FeatureModule {
         } finally {
           t.inRuntime = outer;
         }
+      } else if (isOrdinary) {
+        JvmEnd.beforeReport(new FinalDeadlocks(run.instrumentation()));
       }
     }
   }
 
-  /** The later steps of deep have time limits of their own. */
-  private static boolean isOrdinaryRunOfDeep(FullRun run) {
-    Options options = run.options();
-    return options.deep() != null
-        && !options.twins().all()
+  /** Repetitions report their own hangs, and have time limits of their own. */
+  private static boolean isOrdinary(Options options) {
+    return !options.twins().all()
         && !options.twins().rows()
         && !options.explore().all()
         && !options.explore().program()

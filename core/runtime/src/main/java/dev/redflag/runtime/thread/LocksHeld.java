@@ -18,6 +18,7 @@ public final class LocksHeld {
   private Held[] held = NONE;
 
   private int size;
+  private int acquisitions;
 
   /** Notes a lock as taken; returns whether this was the outermost taking in this mode. */
   public boolean taken(SyncObject lock, int site, boolean isShared) {
@@ -29,6 +30,7 @@ public final class LocksHeld {
     if (size == held.length) {
       grow();
     }
+    acquisitions++;
     Held h = held[size++];
     if (h.lock != lock) { // a store of a reference costs more than a look
       h.lock = lock;
@@ -106,6 +108,11 @@ public final class LocksHeld {
       }
     }
     return false;
+  }
+
+  /** Returns a number that changes whenever the thread takes a lock. Any thread may read it. */
+  public int acquisitions() {
+    return acquisitions;
   }
 
   public int size() {

@@ -29,9 +29,6 @@ public final class ScheduleThread {
   /** Whether the thread is inside a call of a logger. */
   boolean logs;
 
-  /** Counts the thread's acquires. The deadlock watchdog reads it to see progress. */
-  int acquires;
-
   ScheduleThread(HardOrder hardOrder, @Nullable Timeline timeline) {
     this.hardOrder = hardOrder;
     this.locks = new LockingThread(hardOrder);
@@ -55,13 +52,10 @@ public final class ScheduleThread {
     return transitions;
   }
 
-  /** Returns a number that changes whenever a thread takes a lock. */
-  public static int progress(ThreadState t) {
-    return t.detectorState instanceof ScheduleThread thread ? thread.acquires : 0;
-  }
-
   /** Returns where a blocked thread took a lock that it holds, or 0. */
   public static int siteOf(ThreadState t, SyncObject lock) {
-    return t.detectorState instanceof ScheduleThread thread ? thread.locks.siteOf(lock) : 0;
+    return t.detectorState instanceof ScheduleThread thread
+        ? thread.locks.siteOf(lock)
+        : t.locks.siteOf(lock);
   }
 }

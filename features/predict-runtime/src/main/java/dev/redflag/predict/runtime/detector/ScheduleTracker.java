@@ -148,7 +148,6 @@ public final class ScheduleTracker {
   private void acquireLock(ThreadState t, SyncObject sync, boolean shared) {
     ScheduleThread thread = thread(t);
     ScheduleSync state = ScheduleSync.of(sync, predictor != null);
-    thread.acquires++;
     int site = t.locks.siteOf(sync);
     boolean blocks = true;
     if (site == 0 && !sync.monitor) {
