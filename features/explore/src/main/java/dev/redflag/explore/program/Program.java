@@ -15,6 +15,8 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,21 +55,30 @@ final class Program implements Subject {
     reset();
   }
 
-  /** Returns the method that the launcher would call, if there is one. */
+  /** Returns the method that the launcher would call (JLS 12.1.4), if there is one. */
   static @Nullable Method mainMethod(Class<?> mainClass) {
-    Method withoutParameters = null;
+    Method withArguments = mainMethod(mainClass, String[].class);
+    return withArguments == null ? mainMethod(mainClass, new Class<?>[0]) : withArguments;
+  }
+
+  /**
+   * The public methods include the default methods of interfaces, and exclude their static ones.
+   */
+  private static @Nullable Method mainMethod(Class<?> mainClass, Class<?>... parameters) {
+    List<Method> members = new ArrayList<>(List.of(mainClass.getMethods()));
     for (Class<?> type = mainClass; type != null; type = type.getSuperclass()) {
-      for (Method method : type.getDeclaredMethods()) {
-        if (method.getName().equals("main") && !Modifier.isPrivate(method.getModifiers())) {
-          if (List.of(method.getParameterTypes()).equals(List.of(String[].class))) {
-            return method;
-          }
-          boolean fits = method.getParameterCount() == 0 && withoutParameters == null;
-          withoutParameters = fits ? method : withoutParameters;
-        }
-      }
+      members.addAll(List.of(type.getDeclaredMethods()));
     }
-    return withoutParameters;
+    return members.stream()
+        .filter(
+            method ->
+                method.getName().equals("main")
+                    && Arrays.equals(method.getParameterTypes(), parameters))
+        .findFirst()
+        .filter(
+            method ->
+                method.getReturnType() == void.class && !Modifier.isPrivate(method.getModifiers()))
+        .orElse(null);
   }
 
   @Override
