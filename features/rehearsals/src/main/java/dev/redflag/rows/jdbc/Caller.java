@@ -58,7 +58,7 @@ final class Caller {
   volatile CallOutcome outcome = CallOutcome.UNFINISHED;
   volatile boolean hasEnded;
 
-  Caller(int number, Execution execution, int pauseAt, Supplier<CallOutcome> call) {
+  Caller(int number, Execution execution, PausePoints.Place pauseAt, Supplier<CallOutcome> call) {
     this.number = number;
     this.execution = execution;
     this.pausePoints = new PausePoints(pauseAt);

@@ -1,6 +1,7 @@
 package dev.redflag.rows.jdbc;
 
 import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.rows.jdbc.PausePoints.Place;
 import dev.redflag.twins.shared.Hidden;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -76,7 +77,6 @@ public final class Execution {
       "it reads after a write of the same transaction, where two calls on one connection cannot overlap";
 
   private static final int MAX_LOGGED = 1_000;
-  private static final int NEVER = -1;
 
   final Loan loan;
   final CallSchedule schedule;
@@ -105,29 +105,29 @@ public final class Execution {
   /** The result sets of the first call, in a database where an open one keeps writers out. */
   private final List<ResultSet> cursors = new ArrayList<>();
 
-  private Execution(Loan loan, Subject subject, int pauseAt) {
+  private Execution(Loan loan, Subject subject, Place pauseAt) {
     this(loan, subject, pauseAt, subject::newCall);
   }
 
   private Execution(
-      Loan loan, Subject subject, int pauseAt, Supplier<Supplier<CallOutcome>> calls) {
+      Loan loan, Subject subject, Place pauseAt, Supplier<Supplier<CallOutcome>> calls) {
     this.loan = loan;
     this.subject = subject;
     this.schedule = new CallSchedule(loan, subject.hasTimeLimits());
     this.first = new Caller(1, this, pauseAt, calls.get());
-    this.second = new Caller(2, this, NEVER, calls.get());
+    this.second = new Caller(2, this, Place.NONE, calls.get());
   }
 
   /**
    * Overlaps two calls, and rolls them back. If the first call neither pauses nor writes, there is
    * no second.
    *
-   * @param pauseAt the index of one of the first call's {@link PausePoints}
+   * @param pauseAt one of the first call's {@link PausePoints}
    * @param readsAfterOne whether to read the tables that only the second call has written, when it
    *     has ended
    * @throws SQLException if the rehearsal was stopped
    */
-  static Execution overlapping(Loan loan, Subject subject, int pauseAt, boolean readsAfterOne)
+  static Execution overlapping(Loan loan, Subject subject, Place pauseAt, boolean readsAfterOne)
       throws SQLException {
     Execution execution = new Execution(loan, subject, pauseAt);
     return execution.tryPlay(() -> execution.overlap(readsAfterOne))
@@ -137,7 +137,7 @@ public final class Execution {
 
   /** Makes two calls in turn, and rolls them back. */
   static Execution inTurn(Loan loan, Subject subject) throws SQLException {
-    Execution execution = new Execution(loan, subject, NEVER);
+    Execution execution = new Execution(loan, subject, Place.NONE);
     return execution.tryPlay(execution::alternate) ? execution : inTurn(loan, subject);
   }
 
@@ -157,7 +157,7 @@ public final class Execution {
       }
       Supplier<CallOutcome> eviction = subject.undoMemory();
       if (eviction != null) {
-        new Execution(loan, subject, NEVER, () -> eviction).evict();
+        new Execution(loan, subject, Place.NONE, () -> eviction).evict();
       }
     }
     boolean isCorrected = loan.rollBack();
@@ -311,7 +311,7 @@ public final class Execution {
       throws SQLException {
     Caller caller = transaction.caller;
     Caller other = otherThan(caller);
-    boolean pauses = locks && caller.pausePoints.tryPause(command.sql(), caller.heldLocks());
+    boolean pauses = pausesBefore(transaction, command, locks);
     if (pauses) {
       isBesideNewRows = caller.holdsLocks();
       checkCursors();
@@ -327,7 +327,7 @@ public final class Execution {
                 || (mayTakeAnswer && answers.containsKey(command.key())));
     if (isBesideNewRows) {
       return null;
-    } else if (pauses && !other.hasEnded) {
+    } else if (pauses && locks && !other.hasEnded) {
       if (!transaction.state.autoCommit && transaction.database.dialect.hasIndependentReaders()) {
         prepareAnswers();
       }
@@ -336,6 +336,17 @@ public final class Execution {
       return answers.remove(command.key());
     }
     return null;
+  }
+
+  private static boolean pausesBefore(Transaction transaction, SqlCommand command, boolean locks) {
+    Caller caller = transaction.caller;
+    if (locks) {
+      return caller.pausePoints.tryPause(command.sql(), caller.heldLocks(), transaction.start);
+    } else if (transaction.isAboutToBegin() && !caller.holdsLocks()) {
+      transaction.start = caller.pausePoints.onTransaction();
+      return caller.pausePoints.tryPause(transaction.start);
+    }
+    return false;
   }
 
   private void checkCursors() throws SQLException {

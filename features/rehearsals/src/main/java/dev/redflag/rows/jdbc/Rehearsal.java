@@ -1,5 +1,6 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.rows.jdbc.PausePoints.Place;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares overlapping calls of one method with calls in turn. */
 public final class Rehearsal {
   private static final int MAX_PAUSE_POINTS = 4;
+  private static final Place FIRST = Place.beforeLock(0);
   private static final String DEPENDS_ON_MEMORY =
       "a later call acts differently on the same rows, so it depends on the program's memory";
 
@@ -85,7 +87,7 @@ public final class Rehearsal {
           Extent.WITHOUT_CHECK,
           "it reads nothing before it writes or locks, which leaves no overlap to compare");
     }
-    List<Race> races = racesOf(overlap, 0);
+    List<Race> races = racesOf(overlap, FIRST);
     // A version check or a constraint may have ended the overtaken call before its later
     // transactions. The call that has overtaken it shows them.
     BitSet points = new BitSet();
@@ -100,8 +102,8 @@ public final class Rehearsal {
         gap = "it has more than " + tried + " checks that a write follows";
         break;
       }
-      overlap = overlap(point, false);
-      List<Race> found = racesOf(overlap, point);
+      overlap = overlap(Place.beforeLock(point), false);
+      List<Race> found = racesOf(overlap, Place.beforeLock(point));
       races = (races.isEmpty() || found.stream().anyMatch(Race::isSerious)) ? found : races;
     }
 
@@ -111,18 +113,18 @@ public final class Rehearsal {
   }
 
   private Execution firstOverlap() throws SQLException {
-    Execution overlap = overlap(0, false);
+    Execution overlap = overlap(FIRST, false);
     if (!overlap.hasSharedRandomKey()) {
       return overlap;
     }
     subject.setRenewsKeys(true);
-    Execution renewed = overlap(0, false);
+    Execution renewed = overlap(FIRST, false);
     boolean acceptsKeys = renewed.first.outcome.succeeded() || renewed.second.outcome.succeeded();
     subject.setRenewsKeys(acceptsKeys);
     return acceptsKeys ? renewed : overlap;
   }
 
-  private Execution overlap(int pausePoint, boolean isRepetition) throws SQLException {
+  private Execution overlap(Place pausePoint, boolean isRepetition) throws SQLException {
     Execution overlap = Execution.overlapping(loan, subject, pausePoint, isRepetition);
     gap = gap == null ? overlap.evidence.gap() : gap;
     for (Caller caller : List.of(overlap.first, overlap.second)) {
@@ -136,13 +138,14 @@ public final class Rehearsal {
     return overlap;
   }
 
-  private List<Race> racesOf(Execution overlap, int pausePoint) throws SQLException {
+  private List<Race> racesOf(Execution overlap, Place pausePoint) throws SQLException {
     if (!overlap.mayDiffer()) {
-      return List.of();
+      Place earlier = overlap.first.pausePoints.alternative();
+      return earlier == null ? List.of() : racesOf(overlap(earlier, false), earlier);
     }
     Execution serial = inTurn == null ? Execution.inTurn(loan, subject) : inTurn;
     inTurn = serial;
-    if (pausePoint == 0 && skipsCheck(serial, overlap)) {
+    if (pausePoint.equals(FIRST) && skipsCheck(serial, overlap)) {
       loan.dependsOnCache = true;
       gap = DEPENDS_ON_MEMORY;
     }

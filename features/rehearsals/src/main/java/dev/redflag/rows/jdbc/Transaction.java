@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions that one call runs on one of its connections. Each is a savepoint on the lent
@@ -31,6 +32,9 @@ final class Transaction {
 
   /** The start of the transaction, and then the program's own savepoints. */
   private final List<Savepoint> savepoints = new ArrayList<>();
+
+  /** The place at which the call could have paused before the open transaction, if any. */
+  PausePoints.@Nullable Place start;
 
   private volatile HeldLocks held;
   private boolean hasBegun;
@@ -64,6 +68,11 @@ final class Transaction {
 
   HeldLocks held() {
     return held;
+  }
+
+  /** Returns true if the next statement is the first of several in a transaction. */
+  boolean isAboutToBegin() {
+    return !hasBegun && !state.autoCommit;
   }
 
   /** Returns the tables that the open transaction has changed. */
@@ -301,6 +310,7 @@ final class Transaction {
 
   private void reset() throws SQLException {
     held = new HeldLocks(database);
+    start = null;
     hasBegun = false;
     isAborted = false;
     hasReadBeyondSnapshot = false;

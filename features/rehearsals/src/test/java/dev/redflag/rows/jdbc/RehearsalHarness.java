@@ -209,6 +209,46 @@ abstract class RehearsalHarness {
     assertThat(result.reason()).contains(reason);
   }
 
+  /** Loads a row in one transaction, and stores it in another one that reloads it, like a merge. */
+  private static Operation merge(int level, String update) {
+    return c -> {
+      c.setTransactionIsolation(level);
+      c.setAutoCommit(false);
+      int likes = read(c, "select likes from club");
+      c.commit();
+      int version = read(c, "select version from club");
+      if (write(c, update.formatted(likes, version)) == 0) {
+        c.rollback();
+        throw new IllegalStateException("changed by another call");
+      }
+      c.commit();
+    };
+  }
+
+  @Test
+  void aStrictTransactionThatReloadsARowStillLosesTheUpdateOfAnEarlierQuery() throws SQLException {
+    Operation merge = merge(Connection.TRANSACTION_SERIALIZABLE, "update club set likes = %d + 1");
+    assertThat(onlyRace(rehearseEach(merge), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+  }
+
+  @Test
+  void aCheckOfAReloadedVersionStillLosesTheUpdateOfAnEarlierQuery() throws SQLException {
+    Operation merge =
+        merge(
+            Connection.TRANSACTION_READ_COMMITTED,
+            "update club set likes = %d + 1, version = version + 1 where version = %d");
+    assertThat(onlyRace(rehearseEach(merge), RowPattern.LOST_UPDATE, "club").doubt()).isNull();
+  }
+
+  @Test
+  void aMergeThatChecksTheLoadedValueIsSilent() throws SQLException {
+    assertSilent(
+        rehearseEach(
+            merge(
+                Connection.TRANSACTION_SERIALIZABLE,
+                "update club set likes = %1$d + 1 where likes = %1$d")));
+  }
+
   /** The system property {@code redflag.services} sets the number of seeds. */
   @Test
   @Tag("full")
