@@ -2,6 +2,7 @@ package java.redflag;
 
 import dev.redflag.runtime.hook.AccessChecks;
 import dev.redflag.runtime.hook.AtomicValueHooks;
+import dev.redflag.runtime.hook.BulkSegmentHooks;
 import dev.redflag.runtime.hook.CallHooks;
 import dev.redflag.runtime.hook.CellHooks;
 import dev.redflag.runtime.hook.ClassInitHooks;
@@ -28,6 +29,7 @@ import dev.redflag.runtime.jdk.objects.buffers.BufferCalls;
 import dev.redflag.runtime.jdk.objects.calls.ArgumentEffects;
 import dev.redflag.runtime.jdk.objects.calls.CallReceivers;
 import dev.redflag.runtime.jdk.objects.calls.CountingCalls;
+import dev.redflag.runtime.jdk.objects.calls.FormatCalls;
 import dev.redflag.runtime.jdk.objects.calls.ModelVectors;
 import dev.redflag.runtime.jdk.objects.calls.MovingCalls;
 import dev.redflag.runtime.jdk.objects.calls.RemovingCalls;
@@ -157,6 +159,12 @@ public final class Hook {
   @Hidden
   public static long constructing() {
     return Threads.current().useEpoch();
+  }
+
+  /** After a write before {@code super(...)}. Returns the field's new write word, if it has one. */
+  @Hidden
+  public static long earlyWrite(int site, boolean hasWord) {
+    return FieldHooks.earlyWrite(site, hasWord);
   }
 
   /** After a constructor has written a long or double field. */
@@ -533,6 +541,12 @@ public final class Hook {
   @ForceInline
   public static void stateCall(Object receiver, int method, int site, ThreadState thread) {
     StateCalls.call(receiver, -1, method, site, thread);
+  }
+
+  /** Before a call that formats arguments, which may be such objects. */
+  @Hidden
+  public static void stateFormatting(String format, Object[] arguments, int method, int site) {
+    FormatCalls.call(format, arguments, method, site);
   }
 
   /** Before such a call whose first argument is an index. */
@@ -1386,6 +1400,21 @@ public final class Hook {
   @Hidden
   public static void nativeIo(String method, int role) {
     UnmodelledHooks.recordNativeIo(method, role);
+  }
+
+  /** After a bulk operation of a memory segment, once for each segment or array that it uses. */
+  @Hidden
+  public static void bulkSegment(
+      Object memory,
+      Object other,
+      Object charset,
+      long from,
+      long to,
+      long count,
+      int check,
+      boolean write,
+      int site) {
+    BulkSegmentHooks.check(memory, other, charset, from, to, count, check, write, site);
   }
 
   /** In the JDK, before it accesses the memory of a segment. */

@@ -153,6 +153,64 @@ class ScenariosIT {
     check(run(ForkedJvm.of(jdks.get(0)), "", "SegmentUses " + use), expected);
   }
 
+  /** Runs a program of the directory {@code jdk25}. */
+  private Result runOnJdk25(String command) {
+    List<Jdk> jdks = Jdk.all().stream().filter(jdk -> jdk.feature() >= 25).toList();
+    assumeThat(jdks).isNotEmpty();
+    Path source = SOURCES.resolve("jdk25/" + command.split(" ", -1)[0] + ".java");
+    Javac.compile(jdks.get(0), List.of(source), directory);
+    return run(ForkedJvm.of(jdks.get(0)), "", command);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"native inside, 15", "heap inside, 15", "native outside, 0", "heap outside, 0"})
+  void aBulkOperationOfASegmentAccessesExactlyItsBytes(String arguments, int races) {
+    Outcome outcome = runOnJdk25("BulkSegments " + arguments).outcome();
+
+    assertThat(outcome.status()).as(outcome.stderr()).isZero();
+    assertThat(Findings.read(directory.resolve("findings.json")).findings())
+        .as(outcome.stderr())
+        .hasSize(races);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "wide, proved EarlyWrites$Wide.total",
+    "branch, proved EarlyWrites$Named.name",
+    "unwritten,",
+    "published,"
+  })
+  void aWriteBeforeTheSuperclassConstructorCountsWhereItIsMade(String use, String expected) {
+    check(runOnJdk25("EarlyWrites " + use), expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "monitors platform, true",
+    "monitors virtual, true",
+    "locks platform, true",
+    "locks virtual, true",
+    "chain platform, false",
+    "chain virtual, false"
+  })
+  void aJvmThatEndsInADeadlockReportsItWithoutAnOption(String arguments, boolean isDeadlock) {
+    Result result = runOnJdk25("EndsDeadlocked " + arguments);
+
+    assertThat(result.outcome().status()).as(result.outcome().stderr()).isZero();
+    assertThat(result.findings()).hasSize(isDeadlock ? 1 : 0);
+    assertThat(result.outcome().stderr().contains("The deadlock occurred")).isEqualTo(isDeadlock);
+  }
+
+  @Test
+  void aCheckThatOverflowsTheStackIsCounted() throws IOException {
+    Result result = run(ForkedJvm.of(Jdk.running()).option("-Xint"), "", "Overflows unwinding");
+
+    assertThat(Files.readString(directory.resolve("findings.json")))
+        .contains("because the check overflowed the stack");
+    assertThat(result.outcome().stderr())
+        .containsAnyOf("Variable: Overflows.last", "a race at Overflows.dive");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "default, Sandboxed fixed,",

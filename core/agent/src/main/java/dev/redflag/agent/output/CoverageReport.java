@@ -10,10 +10,12 @@ import dev.redflag.analysis.suppress.Suppression;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.runtime.race.DroppedChecks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.site.UnmodelledCalls;
 import dev.redflag.runtime.thread.Threads;
+import dev.redflag.text.Plural;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -91,6 +93,21 @@ public final class CoverageReport {
     if (ShadowRoom.isNoted()) {
       untouched.add(new Untouched(NO_ROOM, lackOfRoom()));
     }
+    addDropped(
+        untouched,
+        DroppedChecks.overflows,
+        "accesses at the end of the stack",
+        "the check overflowed the stack");
+    addDropped(
+        untouched,
+        DroppedChecks.earlyWrites,
+        "writes before super(...)",
+        "this detector or class cannot record them");
+    addDropped(
+        untouched,
+        DroppedChecks.foreignMemory,
+        "memory of the global arena",
+        "native code may have freed and reused it");
     if (instrumentation != null) {
       hidden(instrumentation, untouched);
     }
@@ -98,9 +115,16 @@ public final class CoverageReport {
         coverage.checkedClasses(),
         untouched,
         unmodelled(),
-        Sites.dropped() + Threads.forcedReuse(),
+        Sites.dropped() + Threads.forcedReuse() + DroppedChecks.overflows,
         fastMode == null ? null : fastMode.get(),
         null);
+  }
+
+  private static void addDropped(List<Untouched> untouched, long count, String what, String cause) {
+    if (count > 0) {
+      untouched.add(
+          new Untouched(what, "not checked " + Plural.of(count, "time") + ", because " + cause));
+    }
   }
 
   /** What goes unchecked where the heap is short. */

@@ -7,7 +7,9 @@ import dev.redflag.analysis.run.Notice.Kind;
 import dev.redflag.detectors.ProductionNames;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.race.Faults;
+import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.shadow.ShadowRoom;
+import dev.redflag.runtime.site.Site;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +55,15 @@ final class RunHealth {
               Kind.INCOMPLETE,
               "ran out of memory while tracking synchronization, and reported no races after that."
                   + " Give the JVM a larger -Xmx."));
+    }
+    Site unreported = Races.unreportedSite();
+    if (unreported != null) {
+      notices.add(
+          new Notice(
+              Kind.INCOMPLETE,
+              "a race at "
+                  + unreported.frame()
+                  + " could not be reported, because its thread was about to overflow its stack."));
     }
     if (Faults.count() > 0) {
       notices.add(

@@ -31,7 +31,12 @@ final class FieldWeaver {
 
   static void weave(Body body, FieldInsnNode insn) {
     FieldKind kind = body.context.kind(insn.owner, insn.name, insn.desc);
-    if (body.facts.barred.contains(insn) || body.plan.redundant().contains(insn)) {
+    if (body.plan.redundant().contains(insn)) {
+      return;
+    } else if (body.facts.barred.contains(insn)) {
+      if (kind == FieldKind.PLAIN && body.isChecked() && body.facts.isConstructor()) {
+        early(body, insn);
+      }
       return;
     }
     switch (kind) {
@@ -55,6 +60,37 @@ final class FieldWeaver {
     }
   }
 
+  /** Weaves a write before {@code super(...)}, whose target the verifier lets no hook see. */
+  private static void early(Body body, FieldInsnNode insn) {
+    FieldRecord field =
+        body.classPlan.inlinesWords()
+            ? body.context.withShadowWords(insn.owner, insn.name, insn.desc)
+            : null;
+    int site = body.fieldSite(insn.owner, insn.name, insn.desc, false);
+    if (site == 0 || (field != null && field.isFinal())) {
+      return;
+    }
+    Emitter after = Emitter.after(body.code, insn);
+    if (field == null || Members.areShared(field)) {
+      after.push(site).push(0).call(Hooks.EARLY_WRITE).op(POP2);
+      return;
+    }
+    keepTarget(Emitter.before(body.code, insn), insn); //    target
+    after.push(site).push(1).call(Hooks.EARLY_WRITE); //     target word
+    after.field(PUTFIELD, insn.owner, field.writeMember(), "J");
+  }
+
+  /** Makes a write leave its target on the stack. */
+  private static void keepTarget(Emitter before, FieldInsnNode write) {
+    if (Type.getType(write.desc).getSize() == 2) { // target value
+      before.op(DUP2_X1).op(POP2); //                 value target
+      before.op(DUP); //                              value target target
+      before.op(DUP2_X2).op(POP2); //                 target target value
+    } else { //                                       target value
+      before.op(SWAP).op(DUP_X1).op(SWAP); //         target target value
+    }
+  }
+
   /**
    * Weaves the hook after an access to a field whose words are members beside it: the code loads
    * them itself, after the access, so that it is the program's instruction that fails where the
@@ -69,13 +105,7 @@ final class FieldWeaver {
     boolean wide = Type.getType(insn.desc).getSize() == 2;
     Emitter before = Emitter.before(body.code, insn);
     if (insn.getOpcode() == PUTFIELD) {
-      if (wide) { //                            target value
-        before.op(DUP2_X1).op(POP2); //         value target
-        before.op(DUP); //                      value target target
-        before.op(DUP2_X2).op(POP2); //         target target value
-      } else { //                               target value
-        before.op(SWAP).op(DUP_X1).op(SWAP); // target target value
-      } //   putfield                           target
+      keepTarget(before, insn); //              target
       Emitter after = Emitter.after(body.code, insn);
       if (wide && body.method.name.equals("<init>")) {
         after.op(DUP).pushThread(body).push(site).call(Hooks.INITIAL_VALUE); // target

@@ -9,10 +9,12 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 import static dev.redflag.runtime.hook.AccessChecks.thread;
 
+import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.hot.Passes;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.DroppedChecks;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Moment;
 import dev.redflag.runtime.race.Races;
@@ -107,6 +109,32 @@ public final class FieldHooks {
       int added = t.history.added();
       Stacks.remember(t, site);
       Values.note(t, added, target, -1, site, Moment.AFTER_WRITE);
+    }
+  }
+
+  /**
+   * Returns the write word for a write before {@code super(...)}. No hook can get the object yet,
+   * but no other thread can either, so the write needs no check and the caller stores the word. A
+   * later record would be wrong, because the superclass may publish the object.
+   */
+  public static long earlyWrite(int site, boolean hasWord) {
+    ThreadState t = thread();
+    if (!ON || t == null || t.inRuntime) {
+      return Epoch.NONE;
+    } else if (!EPOCHS || !hasWord) {
+      DroppedChecks.earlyWrites++;
+      return Epoch.NONE;
+    }
+    try {
+      if (t.isAlone() || FAST_PATH.ignores(site, true)) {
+        return Epoch.NONE;
+      }
+      long word = Epoch.at(t.useEpoch(), site);
+      Stacks.remember(t, site);
+      return word;
+    } catch (Throwable error) {
+      Faults.caught("write of a field", error);
+      return Epoch.NONE;
     }
   }
 

@@ -3,10 +3,13 @@ package dev.redflag.runtime.hook;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.NamedField;
+import dev.redflag.runtime.race.DroppedChecks;
 import dev.redflag.runtime.shadow.IdentityEntry;
 import dev.redflag.runtime.shadow.IdentityTable;
+import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
+import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,15 +37,27 @@ public final class NativeSegmentChecks {
   }
 
   static void check(
-      ThreadState t, Object session, long address, int width, boolean write, int site) {
-    boolean confined = Memory.U.getReference(session, OWNER.offsetIn(session)) != null;
-    if (confined
-        || (usesForeignPointers && session.getClass().getName().endsWith("GlobalSession"))) {
+      ThreadState t, Object session, long address, long bytes, boolean write, int site) {
+    if (Memory.U.getReference(session, OWNER.offsetIn(session)) != null) {
+      return; // The arena is confined to this thread.
+    } else if (usesForeignPointers && session.getClass().getName().endsWith("GlobalSession")) {
+      DroppedChecks.foreignMemory++;
       return;
     }
-    Object page = SESSIONS.get(session).page(address / ShadowTable.PAGE_BYTES);
-    int from = (int) (address % ShadowTable.PAGE_BYTES);
-    StateChecks.checkSegmentBytes(t, ShadowTable.PAGES.get(page), write, from, from + width, site);
+    Pages pages = SESSIONS.get(session);
+    for (long next = address; next < address + bytes; ) {
+      int from = (int) (next % ShadowTable.PAGE_BYTES);
+      int to = (int) Math.min(ShadowTable.PAGE_BYTES, from + (address + bytes - next));
+      TableShadow shadow = ShadowTable.PAGES.get(pages.page(next / ShadowTable.PAGE_BYTES));
+      StateChecks.checkSegmentBytes(t, shadow, write, from, to, site);
+      if (!shadow.isKept()) {
+        return; // The lack of memory has been counted.
+      }
+      next += to - from;
+      if (next < address + bytes) {
+        ShadowRoom.lookWhereGrown();
+      }
+    }
   }
 
   /** For each page of a session's memory, an object that its shadow is attached to. */

@@ -17,7 +17,7 @@ public final class Faults {
   private Faults() {}
 
   /**
-   * Notes an error. A stack that overflowed in a hook is the program's doing: it is not noted. A
+   * Notes an error. A stack that overflowed in a hook is the program's doing: it is only counted. A
    * thread that is stopped ({@code Thread.stop} of JDK 17) while it runs a hook stops.
    */
   public static void caught(String place, Throwable error) {
@@ -30,11 +30,12 @@ public final class Faults {
    * @param of what of the place; the two are joined when they are told
    */
   public static void caught(String place, String of, Throwable error) {
+    if (error instanceof StackOverflowError) {
+      DroppedChecks.overflows++;
+      return;
+    }
     if (error instanceof Error stopped && isThreadDeath(error)) {
       throw stopped;
-    }
-    if (error instanceof StackOverflowError) {
-      return;
     }
     synchronized (Faults.class) {
       count++;

@@ -33,6 +33,7 @@ public final class CallDispatcher {
       ArrayWrapperWeaver.weave(body, insn);
       IndirectCallWeaver.weave(body, insn);
       AtomicValueWeaver.weave(body, insn);
+      BulkSegmentWeaver.weave(body, insn);
     }
     countIfUnmodelled(insn);
     PossibleEdgeWeaver.weave(body, insn);

@@ -16,6 +16,7 @@ public enum Hooks {
   WRITE_FIELD_OF_OBJECT(
       "writeField", "(Ljava/lang/Object;JJLdev/redflag/runtime/thread/ThreadState;I)V"),
   INITIAL_VALUE("initialValue", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;I)V"),
+  EARLY_WRITE("earlyWrite", "(IZ)J"),
   CONSTRUCTING("constructing", "()J"),
   READ_STATIC("readStatic", "(I)V"),
   WRITE_STATIC("writeStatic", "(I)V"),
@@ -83,7 +84,9 @@ public enum Hooks {
   BUFFER_RANGE("bufferRange", "(Ljava/lang/Object;ILjava/lang/Object;IIII)V"),
   STATE_CHANGING("stateChanging", "(Ljava/lang/Object;II)Ljava/lang/Object;"),
   STATE_CHANGED("stateChanged", "(Ljava/lang/Object;Ljava/lang/Object;II)V"),
+  STATE_FORMATTING("stateFormatting", "(Ljava/lang/String;[Ljava/lang/Object;II)V"),
   STATE_CALL_AT("stateCall", "(Ljava/lang/Object;III)V"),
+  BULK_SEGMENT("bulkSegment", "(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;JJJIZI)V"),
   BEFORE_HANDLE("beforeHandle", "(Ljava/lang/Object;Ljava/lang/Object;JII)V"),
   AFTER_HANDLE("afterHandle", "(ZLjava/lang/Object;Ljava/lang/Object;JII)V"),
   EXCHANGED_REFERENCE("exchanged", "(Ljava/lang/Object;Ljava/lang/Object;)Z"),

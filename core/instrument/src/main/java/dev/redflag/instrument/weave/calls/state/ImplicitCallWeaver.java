@@ -2,6 +2,7 @@ package dev.redflag.instrument.weave.calls.state;
 
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.DUP2;
 import static org.objectweb.asm.Opcodes.GETFIELD;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.ISTORE;
@@ -13,6 +14,7 @@ import dev.redflag.instrument.weave.emit.Body;
 import dev.redflag.instrument.weave.emit.Emitter;
 import dev.redflag.instrument.weave.emit.Hooks;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Type;
@@ -22,12 +24,22 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Instruments code that makes the JDK call {@code equals}, {@code hashCode} or {@code toString} on
- * an object: the helpers in {@code Objects}, string concatenation, and the generated methods of
- * records.
+ * an object: the helpers in {@code Objects}, string concatenation, formats, and the generated
+ * methods of records.
  */
 @NullMarked
 final class ImplicitCallWeaver {
   private static final String TO_STRING = "()Ljava/lang/String;";
+
+  private static final Set<String> FORMATS =
+      Set.of(
+          "java/lang/String.format",
+          "java/lang/String.formatted",
+          "java/io/PrintStream.format",
+          "java/io/PrintStream.printf",
+          "java/io/PrintWriter.format",
+          "java/io/PrintWriter.printf",
+          "java/util/Formatter.format");
 
   private final Body body;
   private final StateMethods methods;
@@ -128,6 +140,23 @@ final class ImplicitCallWeaver {
       }
     }
     Arguments.load(before, arguments, end); // a b c
+  }
+
+  /** Instruments a call whose last two operands are a format and its arguments. */
+  void weaveFormat(MethodInsnNode insn) {
+    if (!insn.desc.contains("[Ljava/lang/Object;)")
+        || !FORMATS.contains(insn.owner + '.' + insn.name)) {
+      return;
+    }
+    int number = numberOf("java/util/Collection", "toString", TO_STRING);
+    int site = number == 0 ? 0 : body.site(insn.owner, insn.name, insn.desc);
+    if (site != 0) {
+      Emitter.before(body.code, insn) // format arguments
+          .op(DUP2)
+          .push(number)
+          .push(site)
+          .call(Hooks.STATE_FORMATTING);
+    }
   }
 
   private int numberOf(String owner, String name, String descriptor) {

@@ -36,6 +36,7 @@ public final class StateCallWeaver {
       ArgumentWeaver.weave(body, insn, argumentEntries);
     }
     implicitCalls.weaveObjectsCall(insn);
+    implicitCalls.weaveFormat(insn);
     if (insn.getOpcode() == INVOKESTATIC
         || insn.name.startsWith("<")
         || body.plan.nonEscaping().contains(insn)) {
