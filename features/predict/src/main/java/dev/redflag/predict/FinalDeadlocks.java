@@ -14,15 +14,19 @@ record FinalDeadlocks(Instrumentation instrumentation) implements Runnable {
   @Override
   public void run() {
     for (ThreadState t : Threads.all()) {
-      if (BlockedThreads.isBlocked(t.thread) || isInitializingClass(t.thread)) {
+      if (BlockedThreads.isBlocked(t.thread) || isInitializingClass(t)) {
         DeadlockWatchdog.checkOnce(instrumentation);
         return;
       }
     }
   }
 
-  private static boolean isInitializingClass(Thread thread) {
-    for (StackTraceElement frame : thread.getStackTrace()) {
+  /** A program can end with very many parked virtual threads, so those are not examined. */
+  private static boolean isInitializingClass(ThreadState t) {
+    if (t.virtual && t.thread.getState() != Thread.State.RUNNABLE) {
+      return false;
+    }
+    for (StackTraceElement frame : t.thread.getStackTrace()) {
       if (frame.getMethodName().equals("<clinit>")) {
         return true;
       }
