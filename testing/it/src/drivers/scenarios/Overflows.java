@@ -1,46 +1,44 @@
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Two threads in turn write a field in the last frame that fits on their stacks. With an argument,
- * they write it again in each frame that the error leaves.
- */
+/** After a stack overflow, each of the last frames races on another object as it ends. */
 public class Overflows {
-  static boolean unwinds;
-  static int last;
+  static final Overflows[] CELLS = new Overflows[2_000];
+  static int used;
+  int value;
+
+  void write() {
+    value = 1;
+  }
 
   static void dive() {
     try {
       dive();
     } catch (StackOverflowError e) {
-      last = 1;
-      if (unwinds) {
+      if (used < CELLS.length) {
+        CELLS[used++].write();
         throw e;
       }
     }
   }
 
-  static void overflow() {
-    try {
-      dive();
-    } catch (StackOverflowError expected) {
-      // The thread is back at the bottom of its stack.
-    }
-  }
-
   public static void main(String[] args) throws InterruptedException {
-    unwinds = args.length > 0;
+    for (int i = 0; i < CELLS.length; i++) {
+      CELLS[i] = new Overflows();
+    }
     AtomicBoolean isDone = new AtomicBoolean();
     Thread other =
         new Thread(
             () -> {
-              overflow();
+              for (Overflows cell : CELLS) {
+                cell.write();
+              }
               isDone.setOpaque(true);
             });
     other.start();
     while (!isDone.getOpaque()) {
       Thread.yield();
     }
-    overflow();
+    dive();
     other.join();
   }
 }

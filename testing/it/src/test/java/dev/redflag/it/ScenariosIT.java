@@ -197,18 +197,17 @@ class ScenariosIT {
     Result result = runOnJdk25("EndsDeadlocked " + arguments);
 
     assertThat(result.outcome().status()).as(result.outcome().stderr()).isZero();
-    assertThat(result.findings()).hasSize(isDeadlock ? 1 : 0);
+    assertThat(result.findings()).isEmpty();
     assertThat(result.outcome().stderr().contains("The deadlock occurred")).isEqualTo(isDeadlock);
   }
 
   @Test
-  void aCheckThatOverflowsTheStackIsCounted() throws IOException {
-    Result result = run(ForkedJvm.of(Jdk.running()).option("-Xint"), "", "Overflows unwinding");
+  void aCheckThatOverflowsTheStackIsCountedAndDoesNotHideALaterRace() throws IOException {
+    Result result = run(ForkedJvm.of(Jdk.running()).option("-Xint"), "", "Overflows");
 
     assertThat(Files.readString(directory.resolve("findings.json")))
         .contains("because the check overflowed the stack");
-    assertThat(result.outcome().stderr())
-        .containsAnyOf("Variable: Overflows.last", "a race at Overflows.dive");
+    check(result, "proved Overflows.value");
   }
 
   @ParameterizedTest

@@ -55,15 +55,18 @@ public final class RuntimeClasses {
         }
       }
     }
-    takeStack();
+    initializeJdk();
   }
 
   /**
-   * Has the JDK initialize what it needs for a stack trace: should the stack overflow there in a
-   * hook, the JDK's class could not be used by the program either.
+   * Has the JDK initialize what it needs for a stack trace and for boxing: should the stack
+   * overflow there in a hook, the JDK's class could not be used by the program either.
    */
-  private static void takeStack() {
+  private static void initializeJdk() {
     new Throwable().getStackTrace();
+    for (String cache : new String[] {"Byte$ByteCache", "Long$LongCache"}) {
+      initializeClass("java.lang." + cache);
+    }
   }
 
   private static boolean isRuntime(String name) {

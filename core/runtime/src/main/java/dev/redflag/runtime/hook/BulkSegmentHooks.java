@@ -80,6 +80,7 @@ public final class BulkSegmentHooks {
   }
 
   /** Malformed input and a byte order mark make a decoded string a bad measure of its source. */
+  @SuppressWarnings("JdkObsolete") // The runtime does not use java.nio.
   private static long encodedLength(String text, @Nullable Object charset, boolean write)
       throws Exception {
     String name = charset == null ? "UTF-8" : charset.toString();

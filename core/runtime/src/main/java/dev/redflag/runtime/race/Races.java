@@ -429,6 +429,9 @@ public final class Races {
         tally = new Tally();
         TALLIES.put(key, tally);
       }
+      if (tally.record == null && OVERFLOWED[site & (OVERFLOWED.length - 1)] == site) {
+        isNew = true; // The thread that was to record it has run out of stack.
+      }
       tally.count++;
       boolean isInNewTest = tally.tests.add(t);
       boolean isOnNewObject = tally.objects.add(site, holder);

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // The launcher's choice among them is tested.
+// The launcher's choice among these methods is tested.
+@SuppressWarnings({"UnusedMethod", "UnusedVariable", "IncorrectMainMethod"})
 class ProgramTest {
   interface WithDefault {
     default void main() {}

@@ -33,6 +33,7 @@ final class BulkSegmentWeaver {
 
   private BulkSegmentWeaver() {}
 
+  @SuppressWarnings("EnumOrdinal") // A hook takes only primitive constants.
   static void weave(Body body, MethodInsnNode call) {
     // The previews before Java 21 had other methods of these names.
     if (!call.owner.equals(SEGMENT) || (body.context.version() & 0xFFFF) < Opcodes.V21) {
