@@ -40,6 +40,8 @@
     <module>core/detectors</module>
     <module>core/instrument</module>
     <module>core/results</module>
+    <module>core/options</module>
+    <module>core/context</module>
     <module>core/agent</module>
 
     <module>features/predict-runtime</module>

@@ -2,7 +2,7 @@ package dev.redflag.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.report.json.JsonInput;
 import java.io.IOException;
 import java.io.PrintWriter;

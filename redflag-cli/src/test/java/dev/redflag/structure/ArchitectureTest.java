@@ -6,9 +6,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.InstanceofCheck;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.redflag.agent.context.CallStack;
+import dev.redflag.analysis.finding.Result;
 import dev.redflag.runtime.thread.OwnPackages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +44,47 @@ class ArchitectureTest {
   void noPackagesFormACycle() {
     assertThat(PRODUCT.containPackage("dev.redflag.instrument.weave")).isTrue();
     slices().matching("dev.redflag.(**)").should().beFreeOfCycles().check(PRODUCT);
+  }
+
+  /** The runtime has walkers of its own, because it may use no lambda. */
+  @Test
+  void oneClassWalksTheStackForTheAgent() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.redflag..runtime..")
+        .and()
+        .doNotBelongToAnyOf(CallStack.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(StackWalker.Option.class)
+        .check(PRODUCT);
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.redflag..runtime..")
+        .and()
+        .doNotBelongToAnyOf(CallStack.class)
+        .should()
+        .callMethod(StackWalker.class, "getInstance")
+        .check(PRODUCT);
+  }
+
+  /** A chain of such tests would still compile with a new kind. {@link Result#match} does not. */
+  @Test
+  void noMethodTestsForSeveralKindsOfResult() {
+    List<String> kinds =
+        Stream.of(Result.class.getPermittedSubclasses()).map(Class::getName).toList();
+    for (JavaClass type : PRODUCT) {
+      for (JavaCodeUnit method : type.getCodeUnits()) {
+        assertThat(
+                method.getInstanceofChecks().stream()
+                    .map(InstanceofCheck::getRawType)
+                    .map(JavaClass::getName)
+                    .filter(kinds::contains)
+                    .distinct())
+            .as(method.getFullName())
+            .hasSizeLessThan(2);
+      }
+    }
   }
 
   static Stream<String> coreModules() throws IOException {
@@ -143,7 +189,7 @@ class ArchitectureTest {
     for (Path file : mainFilesOf("core/agent", "redflag-agent")) {
       lines += Files.readAllLines(file).size();
     }
-    assertThat(lines).isBetween(1L, 20_000L);
+    assertThat(lines).isBetween(1L, 11_500L);
   }
 
   private static List<Path> mainFilesOf(String... modules) throws IOException {

@@ -15,6 +15,7 @@ import dev.redflag.detectors.racetrack.CountingRaceTrackDetector;
 import dev.redflag.detectors.racetrack.RaceTrackBasicDetector;
 import dev.redflag.detectors.racetrack.RaceTrackDetector;
 import dev.redflag.runtime.detector.Detector;
+import java.util.List;
 
 /**
  * All detectors by name: the one list that options, replay and tests select from.
@@ -47,6 +48,11 @@ public final class DetectorCatalog {
     return NAMES.clone();
   }
 
+  /** Returns true if a selection names a detector, whatever its settings are. */
+  public static boolean isKnown(String selection) {
+    return List.of(NAMES).contains(name(selection));
+  }
+
   /**
    * What is wrong with a selection, as the end of a sentence; null where nothing is. Makes no
    * detector, so that it can be asked before the runtime may be initialised.
@@ -54,11 +60,7 @@ public final class DetectorCatalog {
   public static String problem(String selection) {
     String[] settings = settings(selection);
     String name = name(selection);
-    boolean known = false;
-    for (String n : NAMES) {
-      known |= n.equals(name);
-    }
-    if (!known) {
+    if (!isKnown(selection)) {
       return "must be one of " + String.join(", ", NAMES);
     }
     try {

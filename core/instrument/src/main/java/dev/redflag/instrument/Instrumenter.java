@@ -193,11 +193,11 @@ public final class Instrumenter {
           files,
           features);
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      coverage.untouched(
-          className,
-          e instanceof IllegalArgumentException
-              ? "its class file is not understood: " + e.getMessage()
-              : "it could not be instrumented: " + e);
+      if (e instanceof IllegalArgumentException) {
+        coverage.untouched(className, "its class file is not understood: " + e.getMessage());
+      } else {
+        coverage.failed(className, "it could not be instrumented: " + e);
+      }
       if (features != null) {
         features.reportFailure(e);
       }
@@ -240,7 +240,7 @@ public final class Instrumenter {
       plan.include(received.digest().isEmpty() ? null : received);
       return link(weave(plan, false, hiddenUses), record, received.numbers());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
-      coverage.untouched(className, "a method reference could not be instrumented: " + e);
+      coverage.failed(className, "a method reference could not be instrumented: " + e);
       return null;
     }
   }

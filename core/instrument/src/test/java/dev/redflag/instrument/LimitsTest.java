@@ -171,7 +171,7 @@ class LimitsTest {
     assertThat(coverage.untouched())
         .containsExactly(
             new Coverage.Untouched(
-                "shape.Full", "with our hooks its constant pool would be too large"));
+                "shape.Full", "with our hooks its constant pool would be too large", false));
     assertThat(warnings).hasSize(1);
   }
 

@@ -3,9 +3,9 @@ package dev.redflag.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;

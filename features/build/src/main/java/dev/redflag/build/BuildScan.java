@@ -1,8 +1,8 @@
 package dev.redflag.build;
 
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.Version;
 import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.ScanText;

@@ -1,7 +1,7 @@
 package dev.redflag.build;
 
 import dev.redflag.agent.options.Option;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.deep.TestSuite;

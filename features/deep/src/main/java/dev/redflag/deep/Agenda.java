@@ -1,6 +1,6 @@
 package dev.redflag.deep;
 
-import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.deep.agent.MethodMarks;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,14 +1,13 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
@@ -19,6 +18,7 @@ import dev.redflag.report.text.RowText;
 import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
+import dev.redflag.text.TestNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -114,13 +114,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
     for (Notice notice : run.notices()) {
       switch (notice.kind()) {
-        case INCOMPLETE, NOTHING_CHECKED, UNUSED -> limits.add(new Gap(Gap.FAULT, notice.text()));
-        case PARTIAL -> limits.add(new Gap(1, notice.text()));
-        case WARNING -> {
-          if (notice.text().startsWith(Library.UNSUPPORTED)) {
-            limits.add(new Gap(1, notice.text()));
-          }
-        }
+        case INCOMPLETE, NOTHING_CHECKED, UNUSED, UNMATCHED ->
+            limits.add(new Gap(Gap.FAULT, notice.text()));
+        case PARTIAL, UNSUPPORTED -> limits.add(new Gap(1, notice.text()));
         default -> {}
       }
     }
@@ -137,8 +133,8 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
     List<ExploredTest> concurrent =
         exploration.tests().stream()
-            .filter(test -> !ExploredTest.NO_SECOND_THREAD.equals(test.reason()))
-            .filter(test -> !ExploredTest.EXCLUDED.equals(test.reason()))
+            .filter(test -> !test.has(Reason.Cause.NO_SECOND_THREAD))
+            .filter(test -> !test.has(Reason.Cause.EXCLUDED))
             .toList();
     long cutOff = countMethods(concurrent.stream().filter(Answer::isCutOff));
     if (cutOff > 0) {
@@ -154,47 +150,37 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
   }
 
   private static long countMethods(Stream<ExploredTest> tests) {
-    return tests.map(test -> ExploredTest.methodOf(test.test())).distinct().count();
+    return tests.map(test -> TestNames.methodOf(test.test())).distinct().count();
   }
 
   private static boolean isCutOff(ExploredTest test) {
-    return (!test.isExplored() && ExploredTest.needsMoreTime(test.reason()))
+    return test.needsMoreTime()
         || (test.stopped() == ExploredTest.Stopped.TIME && test.schedules() < FEW_SCHEDULES);
   }
 
   static String subjectOf(Result result) {
-    if (result instanceof Finding finding) {
-      return RaceGroup.subject(finding);
-    }
-    return result instanceof RowRace race ? RowText.title(race) : Description.of(result).subject();
+    return result.match(
+        RaceGroup::subject,
+        failure -> Description.of(failure).subject(),
+        RowText::title,
+        candidate -> Description.of(candidate).subject());
   }
 
   private Digest.Entry entryOf(Result result) {
-    String sentence = Description.of(result).sentence();
-    if (result instanceof Finding finding) {
-      sentence = finding.kind().title() + ": " + finding.raceClass().sentence();
-    } else if (result instanceof RowRace race) {
-      sentence = "Race on rows: " + race.pattern().sentence();
-    } else if (result instanceof Failure) {
-      sentence = "Under one schedule, " + sentence;
-    }
+    String sentence =
+        result.match(
+            finding -> finding.kind().title() + ": " + finding.raceClass().sentence(),
+            failure -> "Under one schedule, " + Description.of(failure).sentence(),
+            rows -> "Race on rows: " + rows.pattern().sentence(),
+            candidate -> Description.of(candidate).sentence());
     String shown =
         sentence.length() <= MAX_SENTENCE ? sentence : sentence.substring(0, MAX_SENTENCE) + "..";
     List<String> sentences = new ArrayList<>(List.of(capitalized(shown) + "."));
-    if (Entries.isDeadlock(result)) {
+    if (result.isDeadlock()) {
       sentences.add(
           "The locks are taken in " + String.join(", ", Entries.lockingMethodsOf(result)) + ".");
     }
-    if (result instanceof Failure failure) {
-      List<String> variables = Entries.racesBehind(failure, run);
-      if (!variables.isEmpty()) {
-        sentences.add("The same entry covers the race on " + FirstNames.of(variables) + ".");
-      }
-    } else if (result instanceof Finding finding && finding.context().doubt() != null) {
-      sentences.add(finding.context().doubt());
-    } else if (result instanceof RowRace race && race.doubt() != null) {
-      sentences.add("It is only suspected, because " + race.doubt() + ".");
-    }
+    qualificationsOf(result).forEach(sentences::add);
     if (result instanceof Failure failure && failure.suspected()) {
       sentences.addAll(failure.notes());
     } else if (result.fix() != null) {
@@ -217,6 +203,22 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         locationOf(result),
         sentences,
         command);
+  }
+
+  /** Returns the sentences on what else an entry covers, or on why it is in doubt. */
+  private Stream<String> qualificationsOf(Result result) {
+    return result.match(
+        finding -> Stream.ofNullable(finding.context().doubt()),
+        failure ->
+            Stream.of(Entries.racesBehind(failure, run))
+                .filter(variables -> !variables.isEmpty())
+                .map(
+                    variables ->
+                        "The same entry covers the race on " + FirstNames.of(variables) + "."),
+        rows ->
+            Stream.ofNullable(rows.doubt())
+                .map(doubt -> "It is only suspected, because " + doubt + "."),
+        candidate -> Stream.empty());
   }
 
   /** Returns the first line of the project, since a result may start inside a library. */

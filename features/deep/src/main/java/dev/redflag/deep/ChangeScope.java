@@ -1,7 +1,7 @@
 package dev.redflag.deep;
 
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.Rehearsals;

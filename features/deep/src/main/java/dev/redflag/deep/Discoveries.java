@@ -2,8 +2,8 @@ package dev.redflag.deep;
 
 import dev.redflag.agent.options.Option;
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;

@@ -1,16 +1,15 @@
 package dev.redflag.deep;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.text.Description;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,11 +61,11 @@ final class Entries {
             .thenComparing(Entries::strengthOf)
             .thenComparing(result -> origins.guessedClassOf(result) != null)
             .thenComparing(Entries::isMinor)
-            .thenComparing(result -> !isDeadlock(result)));
+            .thenComparing(result -> !result.isDeadlock()));
     Set<String> seen = new HashSet<>();
     List<Result> entries = new ArrayList<>();
     for (Result result : results) {
-      List<String> causes = causesOf(result, run);
+      List<String> causes = new ArrayList<>(causesOf(result, run));
       Stream.ofNullable(origins.guessedClassOf(result))
           .forEach(name -> causes.add("class " + name));
       if (Collections.disjoint(seen, causes)) {
@@ -87,24 +86,23 @@ final class Entries {
   }
 
   static Strength strengthOf(Result result) {
-    if (result instanceof Candidate candidate) {
-      return candidate.isLikely() ? Strength.CANDIDATE : Strength.WEAK_CANDIDATE;
-    } else if (result.weight() != Result.Weight.FAILS) {
-      return Strength.SUSPECTED;
-    } else if (result instanceof Finding finding) {
-      Evidence evidence = Evidence.of(finding);
-      return (evidence.harm() != null || evidence.occurred()) ? Strength.HARM : Strength.PROVED;
-    }
-    return isOnLog(result) ? Strength.PROVED : Strength.HARM;
+    Strength strength =
+        result.match(
+            finding ->
+                (Evidence.of(finding).harm() != null || Evidence.of(finding).occurred())
+                    ? Strength.HARM
+                    : Strength.PROVED,
+            failure -> Strength.HARM,
+            rows -> isOnLog(rows) ? Strength.PROVED : Strength.HARM,
+            candidate -> candidate.isLikely() ? Strength.CANDIDATE : Strength.WEAK_CANDIDATE);
+    return (result.weight() != Result.Weight.FAILS && strength.compareTo(Strength.SUSPECTED) < 0)
+        ? Strength.SUSPECTED
+        : strength;
   }
 
   /** Every test with a timeout has such a failure, which says little about main code. */
   private static boolean needsLongStall(Result result) {
     return result instanceof Failure failure && failure.isOnlyLate();
-  }
-
-  static boolean isDeadlock(Result result) {
-    return result instanceof Finding finding && finding.kind() == Finding.Kind.DEADLOCK;
   }
 
   /** Extra rows in a table that neither call reads may do no harm. */
@@ -113,35 +111,35 @@ final class Entries {
   }
 
   private static boolean isMinor(Result result) {
-    return result.isInTestCode()
-        || isOnLog(result)
-        || (result instanceof Finding finding && finding.raceClass().benign());
+    return result.isInTestCode() || isOnLog(result) || result.isOftenHarmless();
   }
 
   /** Returns names for the cause of a result. Two results that have one in common are one bug. */
   private static List<String> causesOf(Result result, Run run) {
-    List<String> causes = new ArrayList<>();
-    if (result instanceof Failure failure) {
-      causes.add("failure " + failure.baselineId());
-      Failure.Margin margin = failure.margin();
-      if (margin != null && failure.isOnlyLate() && !margin.location().isEmpty()) {
-        causes.add("stall " + margin.location());
-      }
-      run.findings().stream()
-          .filter(finding -> explains(finding, failure))
-          .forEach(finding -> causes.addAll(causesOf(finding, run)));
-    } else if (result instanceof Finding finding) {
-      causes.add("variable " + RaceGroup.subject(finding));
-      causes.add("problem " + Problem.of(finding));
-    } else if (result instanceof Candidate candidate) {
-      causes.add("variable " + candidate.variable());
-    } else {
-      causes.add("method " + Description.of(result).subject());
+    return result.match(
+        finding ->
+            List.of("variable " + RaceGroup.subject(finding), "problem " + Problem.of(finding)),
+        failure -> causesOfFailure(failure, run),
+        rows ->
+            List.of(
+                "method " + Description.of(rows).subject(),
+                "statements "
+                    + List.of(
+                        rows.table(),
+                        rows.steps().get(0).sql().replaceAll(LITERALS, ""),
+                        sitesOf(rows))),
+        candidate -> List.of("variable " + candidate.variable()));
+  }
+
+  private static List<String> causesOfFailure(Failure failure, Run run) {
+    List<String> causes = new ArrayList<>(List.of("failure " + failure.baselineId()));
+    Failure.Margin margin = failure.margin();
+    if (margin != null && failure.isOnlyLate() && !margin.location().isEmpty()) {
+      causes.add("stall " + margin.location());
     }
-    if (result instanceof RowRace race) {
-      String check = race.steps().get(0).sql().replaceAll(LITERALS, "");
-      causes.add("statements " + List.of(race.table(), check, sitesOf(race)));
-    }
+    run.findings().stream()
+        .filter(finding -> explains(finding, failure))
+        .forEach(finding -> causes.addAll(causesOf(finding, run)));
     return causes;
   }
 
@@ -160,7 +158,7 @@ final class Entries {
   private static boolean explains(Finding finding, Failure failure) {
     if (failure.message().equals(Evidence.of(finding).harm())) {
       return true;
-    } else if (failure.kind() != Failure.Kind.HANG || !isDeadlock(finding)) {
+    } else if (failure.kind() != Failure.Kind.HANG || !finding.isDeadlock()) {
       return false;
     }
     String stacks = String.join("\n", failure.details());

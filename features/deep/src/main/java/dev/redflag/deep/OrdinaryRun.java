@@ -7,7 +7,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.tests.TestId;
-import dev.redflag.agent.tests.UnmatchedTests;
+import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.deep.Omissions.Reason;
@@ -464,6 +464,7 @@ final class OrdinaryRun {
         runs.add(SessionFolder.at(each.suite.directory()).outcome().merged(tool));
       }
     }
-    return Run.merge(runs, tool).notices().stream().anyMatch(UnmatchedTests::namesPattern);
+    return Run.merge(runs, tool).notices().stream()
+        .anyMatch(notice -> notice.kind() == Notice.Kind.UNMATCHED);
   }
 }

@@ -2,7 +2,8 @@ package dev.redflag.deep;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -37,13 +38,18 @@ record RepetitionResult(
     Run run,
     Set<String> finished,
     Map<String, Miss> leftOut,
-    Map<String, String> details,
+    Map<String, Reason> details,
     String cause,
     boolean hasChecked,
     boolean hasStoppedAfterPass,
     boolean needsTestJvm) {
   private static final Set<Notice.Kind> KEPT =
-      Set.of(Notice.Kind.WARNING, Notice.Kind.UNUSED, Notice.Kind.NOTHING_CHECKED);
+      Set.of(
+          Notice.Kind.WARNING,
+          Notice.Kind.UNUSED,
+          Notice.Kind.UNMATCHED,
+          Notice.Kind.UNSUPPORTED,
+          Notice.Kind.NOTHING_CHECKED);
 
   /**
    * Reads the files of a repetition, which may still be running. Returns a result for each of its
@@ -87,7 +93,7 @@ record RepetitionResult(
     boolean hasStoppedAfterPass = passed.stream().anyMatch(test -> missed.get(test) == Miss.HUNG);
     passed.removeAll(missed.keySet());
     boolean needsTestJvm = false;
-    Map<String, String> details = new HashMap<>(outcomes.details());
+    Map<String, Reason> details = new HashMap<>(outcomes.details());
     for (ExploredTest test : exploredIn(run).filter(ExploredTest::hasFailedInWorker).toList()) {
       if (missed.remove(TestPlan.keyOf(test.test()), Miss.NOT_EXPLORED)) {
         details.remove(TestPlan.keyOf(test.test()));

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class RowCoverage {
   private static final long MINUTE = 60_000;
 
-  /** Part of the reason for a method in which no second call could overtake the first. */
-  private static final String NO_OVERLAP = "no overlap to compare";
-
   private RowCoverage() {}
 
   /** Returns the sentences, or null if rehearsals had no test. */
@@ -42,7 +39,7 @@ final class RowCoverage {
     int leftOut = countOfLeftOutTests(tasks, ledger, methods);
     long blind =
         rehearsals.notRehearsed().stream()
-            .filter(method -> method.reason().contains(NO_OVERLAP))
+            .filter(method -> method.cause() == Remark.Cause.NO_OVERLAP)
             .map(Remark::name)
             .distinct()
             .count();

@@ -1,7 +1,6 @@
 package dev.redflag.deep;
 
-import dev.redflag.agent.mode.libraries.Library;
-import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -22,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * What has become of each test of one step. Every count is of test methods, so the counts add up.
  */
 final class StepLedger {
+  private static final Reason NO_DETAIL = Reason.of("");
+
   private final DeepStep step;
   private final Set<String> planned = new TreeSet<>();
   private final Set<String> finished = new HashSet<>();
   private final Map<String, Miss> missed = new TreeMap<>();
 
-  private final Map<String, String> details = new HashMap<>();
+  private final Map<String, Reason> details = new HashMap<>();
 
   /** Why no test may have finished, if a fault of this step has cost one; else empty. */
   private String firstFault = "";
@@ -73,35 +74,14 @@ final class StepLedger {
     }
     hasChecked |= result.hasChecked();
     details.putAll(result.details());
-    result
-        .leftOut()
-        .forEach(
-            (test, miss) -> {
-              String detail = result.details().getOrDefault(test, "");
-              if (hasOwnJvm
-                  && firstFault.isEmpty()
-                  && miss == Miss.HUNG
-                  && !result.hasStoppedAfterPass()) {
-                firstFault =
-                    "Redflag stopped "
-                        + result.describe(test)
-                        + ", which took far longer than in the ordinary run. "
-                        + miss.advice;
-              } else if (hasOwnJvm
-                  && firstFault.isEmpty()
-                  && detail.contains(Library.UNSUPPORTED)) {
-                firstFault =
-                    detail
-                        + ". Use a supported version, or set the option "
-                        + step.option.key()
-                        + " to false.";
-              } else if (hasOwnJvm
-                  && firstFault.isEmpty()
-                  && miss == Miss.NOT_EXPLORED
-                  && isLossOfWorker(detail)) {
-                firstFault = test + " lost its worker: " + detail + ". " + adviceFor(miss, detail);
-              }
-            });
+    if (hasOwnJvm && firstFault.isEmpty()) {
+      firstFault =
+          result.leftOut().entrySet().stream()
+              .map(test -> faultOf(result, test.getKey(), test.getValue()))
+              .filter(fault -> !fault.isEmpty())
+              .findFirst()
+              .orElse("");
+    }
     if (hasOwnJvm
         && !result.hasChecked()
         && result.leftOut().values().stream()
@@ -111,6 +91,30 @@ final class StepLedger {
       cause = result.cause();
       failedSuite = repetition.origin.suite;
     }
+  }
+
+  /** Returns the sentences on a fault of this step that has cost a test, or an empty string. */
+  private String faultOf(RepetitionResult result, String test, Miss miss) {
+    Reason detail = result.details().getOrDefault(test, NO_DETAIL);
+    if (miss == Miss.HUNG && !result.hasStoppedAfterPass()) {
+      return "Redflag stopped "
+          + result.describe(test)
+          + ", which took far longer than in the ordinary run. "
+          + miss.advice;
+    } else if (miss == Miss.NOT_EXPLORED
+        && (detail.cause() == Reason.Cause.WORKER_DIED || lacksMemory(detail))) {
+      return test + " lost its worker: " + detail + ". " + adviceFor(miss, detail);
+    }
+    return result.run().notices().stream()
+        .filter(notice -> notice.kind() == Notice.Kind.UNSUPPORTED && miss != Miss.REFUSED)
+        .map(
+            notice ->
+                notice.text()
+                    + " Use a supported version, or set the option "
+                    + step.option.key()
+                    + " to false.")
+        .findFirst()
+        .orElse("");
   }
 
   /** Leaves out a waiting test, because of what it did in another step. */
@@ -211,13 +215,14 @@ final class StepLedger {
    *     over
    */
   List<Gap> omissions(Function<Set<String>, String> names, @Nullable String advice) {
-    record Reason(Miss miss, String detail) {}
-    Map<Reason, Set<String>> byReason = new LinkedHashMap<>();
+    record Omission(Miss miss, Reason detail) {}
+    Map<Omission, Set<String>> byReason = new LinkedHashMap<>();
     missed.forEach(
         (test, miss) ->
             byReason
                 .computeIfAbsent(
-                    new Reason(miss, miss.hasThrown() ? "" : details.getOrDefault(test, "")),
+                    new Omission(
+                        miss, miss.hasThrown() ? NO_DETAIL : details.getOrDefault(test, NO_DETAIL)),
                     key -> new TreeSet<>())
                 .add(test));
     // The advice on consent names the refused tests.
@@ -266,22 +271,22 @@ final class StepLedger {
     return gaps;
   }
 
-  /** Returns true if the reason why a test was not explored is that its worker has died. */
-  static boolean isLossOfWorker(String reason) {
-    return reason.startsWith(ExploredTest.JVM_ENDED) || reason.contains("OutOfMemoryError");
+  /** A reason quotes the exception of a test, or the last output of a worker. */
+  private static boolean lacksMemory(Reason detail) {
+    return detail.text().contains(OutOfMemoryError.class.getSimpleName());
   }
 
-  private static String adviceFor(Miss miss, String detail) {
-    if (miss != Miss.NOT_EXPLORED || detail.isEmpty() || ExploredTest.needsMoreTime(detail)) {
+  private static String adviceFor(Miss miss, Reason detail) {
+    if (miss != Miss.NOT_EXPLORED || detail.equals(NO_DETAIL) || detail.needsMoreTime()) {
       return miss.advice;
     }
-    return detail.contains("OutOfMemoryError")
+    return lacksMemory(detail)
         ? "Give the tests a larger -Xmx."
         : "More time would not change that.";
   }
 
-  private long costOf(Miss miss, String detail, int tests) {
-    if (miss == Miss.HUNG && !detail.isEmpty()) {
+  private long costOf(Miss miss, Reason detail, int tests) {
+    if (miss == Miss.HUNG && !detail.equals(NO_DETAIL)) {
       return Gap.UNCOUNTED; // A test that hangs may do so in the user's next build too.
     }
     // The first pass of twins names most of the same tests.
@@ -290,14 +295,14 @@ final class StepLedger {
 
   /** Returns a sentence with the exception of the first test, if that is known. */
   private String firstEndOf(Set<String> tests) {
-    String end = details.get(tests.iterator().next());
+    Reason end = details.get(tests.iterator().next());
     return end == null
         ? ""
         : (tests.size() == 1 ? "It" : "The first") + " ended with \"" + end + "\". ";
   }
 
-  private static String describe(Miss miss, String detail) {
-    if (detail.isEmpty()) {
+  private static String describe(Miss miss, Reason detail) {
+    if (detail.equals(NO_DETAIL)) {
       return "";
     }
     return miss == Miss.HUNG ? " at " + detail : " (" + detail + ')';

@@ -2,9 +2,9 @@ package dev.redflag.deep;
 
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.OptionException;
-import dev.redflag.agent.tests.UnmatchedTests;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -83,9 +83,9 @@ final class StepRun {
               .forEach(notices::add);
     }
     // Only the ordinary run has seen all tests, and only a step all that its options are for.
-    notices.removeIf(UnmatchedTests::namesPattern);
+    notices.removeIf(each -> each.kind() == Notice.Kind.UNMATCHED);
     ordinary.notices().stream()
-        .filter(each -> steps.isEmpty() || UnmatchedTests.namesPattern(each))
+        .filter(each -> steps.isEmpty() || each.kind() == Notice.Kind.UNMATCHED)
         .forEach(notices::add);
     return (steps.contains(DeepStep.EXPLORATION) ? withUnexplored(found) : found)
         .withNotices(List.copyOf(notices));
@@ -118,14 +118,14 @@ final class StepRun {
     rest.removeAll(testsIn(found));
     List<ExploredTest> tests = new ArrayList<>();
     for (String test : rest) {
-      String reason = ExploredTest.OUT_OF_TIME;
+      Reason reason = Reason.OUT_OF_TIME;
       if (!origin.threaded.contains(test)) {
-        reason = ExploredTest.NO_SECOND_THREAD;
+        reason = Reason.NO_SECOND_THREAD;
       } else if (origin.leftOut.containsKey(test)
           || Objects.requireNonNull(repeater)
               .read(DeepStep.EXPLORATION, ledger -> ledger.hasLeftOut(test))
           || Objects.requireNonNull(origin.classOf(test)).ofOtherEngine.contains(test)) {
-        reason = "it cannot be repeated";
+        reason = Reason.of("it cannot be repeated");
       }
       tests.add(ExploredTest.notExplored(test, reason));
     }

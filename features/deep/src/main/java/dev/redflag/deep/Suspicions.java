@@ -1,7 +1,7 @@
 package dev.redflag.deep;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;

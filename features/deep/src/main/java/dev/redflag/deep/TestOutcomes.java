@@ -1,6 +1,7 @@
 package dev.redflag.deep;
 
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.repeat.record.TestLog;
 import dev.redflag.repeat.record.TestLog.Kind;
 import dev.redflag.repeat.record.TestPlan;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +26,7 @@ final class TestOutcomes {
   private final List<TestLog.Line> lines;
   private final Set<String> passed;
   private final Map<String, Miss> misses = new TreeMap<>();
-  private final Map<String, String> details = new HashMap<>();
+  private final Map<String, Reason> details = new HashMap<>();
 
   TestOutcomes(DeepStep step, Set<String> planned, List<TestLog.Line> lines, OrdinaryRun origin) {
     this.planned = planned;
@@ -39,7 +39,9 @@ final class TestOutcomes {
         Collection<String> concerned =
             line.subject().isEmpty() ? planned : origin.testsOf(line.subject());
         String detail = (miss == Miss.REFUSED || miss == Miss.FAILED) ? "" : line.value();
-        concerned.stream().filter(planned::contains).forEach(test -> add(test, miss, detail));
+        concerned.stream()
+            .filter(planned::contains)
+            .forEach(test -> add(test, miss, Reason.of(detail)));
       }
     }
     Set<String> failed = testsWith(Kind.FAILED);
@@ -79,13 +81,13 @@ final class TestOutcomes {
   }
 
   /** Keeps the miss that comes first in {@link Miss}, with its first detail. */
-  private void add(String test, Miss miss, String detail) {
+  private void add(String test, Miss miss, @Nullable Reason detail) {
     Miss earlier = misses.get(test);
     if (earlier == null || miss.compareTo(earlier) < 0) {
       misses.put(test, miss);
       details.remove(test);
     }
-    if (misses.get(test) == miss && !detail.isEmpty()) {
+    if (misses.get(test) == miss && detail != null && !detail.text().isEmpty()) {
       details.putIfAbsent(test, detail);
     }
   }
@@ -108,11 +110,11 @@ final class TestOutcomes {
         }
       }
     }
-    unexplored.forEach(test -> add(test, Miss.NOT_EXPLORED, ""));
+    unexplored.forEach(test -> add(test, Miss.NOT_EXPLORED, null));
     for (ExploredTest search : searches) {
       String test = TestPlan.keyOf(search.test());
       if (unexplored.contains(test)) {
-        add(test, Miss.NOT_EXPLORED, Objects.requireNonNullElse(search.reason(), ""));
+        add(test, Miss.NOT_EXPLORED, search.reason());
       }
     }
   }
@@ -134,7 +136,7 @@ final class TestOutcomes {
   }
 
   /** Returns, by test with a miss, the line at which it waited or what its step says about it. */
-  Map<String, String> details() {
+  Map<String, Reason> details() {
     return Map.copyOf(details);
   }
 

@@ -6,17 +6,18 @@ import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.finding.AccessContext;
 import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.Result;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
@@ -44,10 +45,10 @@ class AnswerTest {
   void concurrentTestsWithFewSchedulesOrNoneAreCounted() {
     assertThat(
             answerAfter(
-                ExploredTest.notExplored("A#slow", ExploredTest.NONE_ENDED),
-                ExploredTest.notExplored("A#late", ExploredTest.OUT_OF_TIME),
-                ExploredTest.notExplored("A#alone", ExploredTest.NO_SECOND_THREAD),
-                ExploredTest.notExplored("A#excluded", ExploredTest.EXCLUDED),
+                ExploredTest.notExplored("A#slow", Reason.NONE_ENDED_IN_TIME),
+                ExploredTest.notExplored("A#late", Reason.OUT_OF_TIME),
+                ExploredTest.notExplored("A#alone", Reason.NO_SECOND_THREAD),
+                ExploredTest.notExplored("A#excluded", Reason.EXCLUDED),
                 explored("A#cutOff", 1, Stopped.TIME),
                 explored("A#long", 94, Stopped.TIME),
                 explored("A#small", 2, Stopped.NOTHING_NEW)))
@@ -56,7 +57,9 @@ class AnswerTest {
 
   @Test
   void moreTimeIsNotAdvisedForATestThatCannotBeExplored() {
-    assertThat(answerAfter(ExploredTest.notExplored("A#a", "it fails under every schedule")))
+    assertThat(
+            answerAfter(
+                ExploredTest.notExplored("A#a", Reason.of("it fails under every schedule"))))
         .doesNotContain("larger total");
   }
 
@@ -84,7 +87,8 @@ class AnswerTest {
         List.of(),
         false,
         Failure.Names.NONE,
-        margin);
+        margin,
+        null);
   }
 
   private static Failure suspected(String test, Failure.Margin margin) {
@@ -117,7 +121,8 @@ class AnswerTest {
             notes,
             false,
             Failure.Names.NONE,
-            null);
+            null,
+            "hold one lock");
 
     assertThat(
             new Answer(runWith(List.of(failure)), FailurePolicy.ALL, result -> "").text(List.of()))

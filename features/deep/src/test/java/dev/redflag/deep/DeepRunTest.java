@@ -9,6 +9,8 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.Remark;
@@ -19,7 +21,6 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.deep.agent.MethodMarks;
@@ -287,7 +288,7 @@ class DeepRunTest {
   @Test
   void aMethodWithNothingToCompareDoesNotCountAsMissed() throws Exception {
     passed("Shop#a", 0, "WRITER Shop.log", "WRITER Shop.order");
-    Remark blind = new Remark("Shop.log", "it has no overlap to compare");
+    Remark blind = new Remark("Shop.log", "it only writes", Remark.Cause.NO_OVERLAP);
     reported =
         NOTHING.withRehearsals(
             new Rehearsals(List.of("Shop.order"), List.of(), List.of(blind), List.of()));
@@ -771,8 +772,7 @@ class DeepRunTest {
   @Test
   void aTestWithoutASecondThreadInItsWorkerIsNotAdvisedMoreTime() throws Exception {
     passed("A#a", 0, "CONCURRENT 1");
-    List<ExploredTest> tests =
-        List.of(ExploredTest.notExplored("A#a", ExploredTest.NO_SECOND_THREAD));
+    List<ExploredTest> tests = List.of(ExploredTest.notExplored("A#a", Reason.NO_SECOND_THREAD));
     Exploration none = new Exploration(0, 0, 0, 0, List.of(), Map.of(), tests);
     reported = new Run(TOOL, List.of(), Coverage.NONE, List.of(), none, null, null);
 
@@ -784,14 +784,14 @@ class DeepRunTest {
   @Test
   void aTestOfWhichNoScheduleEndedIsAdvisedMoreTime() throws Exception {
     passed("A#a", 0, "CONCURRENT 1");
-    List<ExploredTest> tests = List.of(ExploredTest.notExplored("A#a", ExploredTest.NONE_ENDED));
+    List<ExploredTest> tests = List.of(ExploredTest.notExplored("A#a", Reason.NONE_ENDED_IN_TIME));
     Exploration none = new Exploration(0, 0, 0, 0, List.of(), Map.of(), tests);
     reported = new Run(TOOL, List.of(), Coverage.NONE, List.of(), none, null, null);
 
     execute(Map.of(Option.TWINS, "false"));
 
     assertThat(answer)
-        .contains(ExploredTest.NONE_ENDED, "larger total")
+        .contains(Reason.NONE_ENDED_IN_TIME, "larger total")
         .doesNotContain("More time would not");
   }
 

@@ -1,7 +1,6 @@
 package dev.redflag.explore;
 
 import dev.redflag.agent.output.RunNotices;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.Feature;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.instrument.Declarations;
@@ -9,6 +8,7 @@ import dev.redflag.explore.instrument.ExploreWeaver;
 import dev.redflag.explore.instrument.ExploreWeaver.Role;
 import dev.redflag.explore.program.ScheduleLoader;
 import dev.redflag.explore.story.ProjectCode;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.instrument.pipeline.ReceivedClass;
 import dev.redflag.runtime.thread.OwnPackages;

@@ -1,7 +1,7 @@
 package dev.redflag.predict;
 
 import dev.redflag.agent.lifecycle.DiagnosticCommands;
-import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.predict.BlockedThreads.Holder;
 import dev.redflag.predict.BlockedThreads.Wait;
 import dev.redflag.runtime.thread.ThreadState;

@@ -141,7 +141,7 @@ public final class ScheduleAnalyses implements Analyses, CallListener {
         if (predictor != null) {
           predictor.distrust();
         }
-        coverage.untouched(className, "it could not be instrumented: " + error);
+        coverage.failed(className, "it could not be instrumented: " + error);
       }
     };
   }

@@ -1,9 +1,10 @@
 package dev.redflag.rows;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.context.EntryMethod;
 import dev.redflag.agent.lifecycle.Debugger;
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.repeat.record.Effect;
 import dev.redflag.rows.call.ProgramState;
 import dev.redflag.rows.call.ServiceCall;
@@ -227,8 +228,7 @@ final class RehearsedCall implements Execution.Subject {
   @Override
   public String location() {
     CodeRoles roles = setting.rounds.roles();
-    return StackWalker.getInstance()
-        .walk(
+    return CallStack.walk(
             frames ->
                 frames
                     .filter(EntryMethod.outsideAdvice(frame -> roles.isMain(frame.getClassName())))

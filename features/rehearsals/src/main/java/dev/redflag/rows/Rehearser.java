@@ -1,5 +1,6 @@
 package dev.redflag.rows;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.output.RunNotices;
@@ -8,7 +9,7 @@ import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestObserver.Outcome;
 import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.finding.Remark;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.repeat.guard.Guard;
 import dev.redflag.repeat.guard.GuardModule;
@@ -101,8 +102,8 @@ final class Rehearser implements RowEvents, Rehearsing {
   private String placeInTest(ServiceCall call, int site) {
     List<StackWalker.StackFrame> callers =
         attempts.allowsAny(call.name(), call.variant())
-            ? StackWalker.getInstance()
-                .walk(frames -> frames.filter(each -> roles.isTest(each.getClassName())).toList())
+            ? CallStack.walk(
+                frames -> frames.filter(each -> roles.isTest(each.getClassName())).toList())
             : List.of();
     if (callers.size() < 2) {
       return "@" + site;
@@ -195,7 +196,7 @@ final class Rehearser implements RowEvents, Rehearsing {
     obstacle = obstacle == null ? setting.gate().obstacle() : obstacle;
     obstacle = obstacle == null ? call.obstacle(setting.threadLocalOwners()) : obstacle;
     if (obstacle != null) {
-      writers.name(call.name(), obstacle);
+      writers.name(new Remark(call.name(), obstacle));
       return null;
     }
     // The thread of a request never waits, because the rehearsed call may have sent that request.
@@ -228,13 +229,12 @@ final class Rehearser implements RowEvents, Rehearsing {
 
   /** Returns true if main code has called the test back. A request passes filters of main code. */
   private boolean isInsideMainCode() {
-    return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .map(StackWalker.StackFrame::getClassName)
-                    .takeWhile(name -> !ServiceCallWeaver.invokesHandlers(name))
-                    .anyMatch(roles::isMain));
+    return CallStack.walk(
+        frames ->
+            frames
+                .map(StackWalker.StackFrame::getClassName)
+                .takeWhile(name -> !ServiceCallWeaver.invokesHandlers(name))
+                .anyMatch(roles::isMain));
   }
 
   private void rehearse(Chosen chosen) {
@@ -262,10 +262,10 @@ final class Rehearser implements RowEvents, Rehearsing {
     aftereffects.add(chosen.test, method, result.changedHolders(), result.usedKeys());
     switch (result.extent()) {
       case COMPLETE -> log.addRehearsed(method);
-      case STOPPED, PARTIAL -> writers.name(method, result.reason());
+      case STOPPED, PARTIAL -> writers.name(new Remark(method, result.reason()));
       case WITHOUT_CHECK -> {
         if (!attempts.includes(method, Rehearsal.Extent.PARTIAL)) { // That reason matters more.
-          writers.name(method, result.reason());
+          writers.name(new Remark(method, result.reason(), Remark.Cause.NO_OVERLAP));
         }
       }
       case THREW -> writers.onThrew(method, result.reason());

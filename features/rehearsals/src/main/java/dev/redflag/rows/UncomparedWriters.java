@@ -5,6 +5,7 @@ import dev.redflag.agent.output.RehearsalLog;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.finding.GeneratedNames;
+import dev.redflag.analysis.finding.Remark;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.instrument.ServiceCallWeaver;
 import dev.redflag.runtime.thread.TestCase;
@@ -35,7 +36,7 @@ final class UncomparedWriters {
   /** By the name in a stack frame, the name of the method in reports. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
 
-  private final Map<String, String> reasons = new ConcurrentHashMap<>();
+  private final Map<String, Remark> reasons = new ConcurrentHashMap<>();
 
   /** The methods whose reason came from a rehearsal, and so says more than any other. */
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
@@ -63,14 +64,14 @@ final class UncomparedWriters {
   /** Notes why a call is not rehearsed, as a clause, in case it writes. */
   void onDeclined(String method, String reason) {
     if (!tried.contains(method)) {
-      reasons.put(method, reason);
+      reasons.put(method, new Remark(method, reason));
     }
   }
 
   /** Notes why a rehearsal has not compared a method, as a clause, in case it writes. */
   void onIncomplete(String method, String reason) {
     tried.add(method);
-    reasons.put(method, reason);
+    reasons.put(method, new Remark(method, reason));
   }
 
   /**
@@ -83,9 +84,10 @@ final class UncomparedWriters {
   }
 
   /** Names a method that was not compared, whether or not the test's own call writes. */
-  void name(String method, String reason) {
-    onIncomplete(method, reason);
-    log.addNotRehearsed(method, reason);
+  void name(Remark method) {
+    tried.add(method.name());
+    reasons.put(method.name(), method);
+    log.addNotRehearsed(method);
   }
 
   /** Notes that the current thread writes to a database. */
@@ -97,7 +99,7 @@ final class UncomparedWriters {
     String method = RunningTests.isAnyRunning() ? entry() : "";
     if (!method.isEmpty()) {
       written.add(method);
-      log.addNotRehearsed(method, reasons.getOrDefault(method, NOT_OFFERED));
+      log.addNotRehearsed(reasons.getOrDefault(method, new Remark(method, NOT_OFFERED)));
     }
   }
 

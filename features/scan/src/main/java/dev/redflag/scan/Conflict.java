@@ -1,8 +1,8 @@
 package dev.redflag.scan;
 
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Candidate.Trait;
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.scan.Candidate;
-import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.CodeSymbol;
 import dev.redflag.instrument.effects.JdkEffects;

@@ -1,8 +1,8 @@
 package dev.redflag.scan;
 
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.JdkEffects;

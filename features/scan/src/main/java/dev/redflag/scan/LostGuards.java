@@ -1,6 +1,6 @@
 package dev.redflag.scan;
 
-import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.instrument.config.NamePattern;
 import dev.redflag.scan.code.ScannedCode;

@@ -1,10 +1,10 @@
 package dev.redflag.scan;
 
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;

@@ -2,7 +2,7 @@ package dev.redflag.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.report.text.ScanText;
 import java.nio.file.Files;

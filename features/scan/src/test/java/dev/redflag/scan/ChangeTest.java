@@ -3,7 +3,7 @@ package dev.redflag.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.redflag.analysis.scan.Candidate;
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;

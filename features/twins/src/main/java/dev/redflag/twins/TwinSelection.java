@@ -1,6 +1,7 @@
 package dev.redflag.twins;
 
 import dev.redflag.agent.context.ClassRoles;
+import dev.redflag.agent.mode.libraries.Library;
 import dev.redflag.agent.options.TwinOptions;
 import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.Reflective;
@@ -144,6 +145,7 @@ public final class TwinSelection {
     } else if (!ThreadMocks.ofCurrentThread().isEmpty()) {
       return "a static or constructor mock was opened before its set-up, and applies in one thread only";
     } else if (ThreadMocks.areUnreadable()) {
+      Library.MOCKITO.reportUnsupported();
       return ThreadMocks.UNREADABLE;
     } else if (globalMocks.get(type)) {
       return "its class uses the global mocks of MockK, PowerMock or JMockit";

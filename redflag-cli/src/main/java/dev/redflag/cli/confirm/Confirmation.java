@@ -112,7 +112,7 @@ public final class Confirmation {
 
   private static Finding proved(Finding finding, @Nullable String harm) {
     String note =
-        Evidence.CONFIRMED
+        "Confirmed: in a steered run, "
             + switch (finding.kind()) {
               case DEADLOCK -> "the threads deadlocked.";
               case ATOMICITY ->
@@ -127,7 +127,10 @@ public final class Confirmation {
             finding
                 .context()
                 .withDoubt(null)
-                .withEvidence(evidence.withOutcome(note, harm != null ? harm : evidence.harm())));
+                .withEvidence(
+                    evidence
+                        .withOutcome(note, harm != null ? harm : evidence.harm())
+                        .withStatus(Evidence.Status.CONFIRMED)));
   }
 
   /**

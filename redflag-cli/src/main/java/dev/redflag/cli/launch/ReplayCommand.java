@@ -2,7 +2,7 @@ package dev.redflag.cli.launch;
 
 import dev.redflag.agent.options.Frontend;
 import dev.redflag.agent.options.Option;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.text.ShellWords;

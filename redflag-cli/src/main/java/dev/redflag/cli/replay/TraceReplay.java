@@ -136,7 +136,7 @@ public final class TraceReplay {
     SitePair pair = pair();
     boolean ofClocks = ClockAnalysis.NAMES.contains(settings.detector());
     String problem = pair != null || ofClocks ? null : DetectorCatalog.problem(settings.detector());
-    if (problem != null && problem.startsWith("must be one of")) {
+    if (problem != null && !DetectorCatalog.isKnown(settings.detector())) {
       problem += ", " + String.join(", ", ClockAnalysis.NAMES);
     }
     if (problem == null && settings.detector().contains("@new=")) {

@@ -3,7 +3,7 @@ package dev.redflag.cli.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.finding.RowPattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class AdviceCoverageTest {
   private static final List<String> ADVISERS =
       List.of(
           "core/results/src/main/java/dev/redflag/analysis/finding/Advice.java",
-          "core/agent/src/main/java/dev/redflag/agent/context/Causes.java",
+          "core/context/src/main/java/dev/redflag/agent/context/Causes.java",
           "features/predict/src/main/java/dev/redflag/predict/instrument/ContainerMethods.java",
           "features/explore/src/main/java/dev/redflag/explore/story/Fixes.java",
           "features/scan/src/main/java/dev/redflag/scan/Repair.java");

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.cli.FrameworkJars;
 import dev.redflag.testkit.jvm.Javac;
 import dev.redflag.testkit.jvm.Jdk;

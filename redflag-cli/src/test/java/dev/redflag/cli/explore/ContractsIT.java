@@ -2,7 +2,7 @@ package dev.redflag.cli.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
 import java.io.IOException;

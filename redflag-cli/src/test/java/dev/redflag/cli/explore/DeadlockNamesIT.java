@@ -2,8 +2,8 @@ package dev.redflag.cli.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
 import dev.redflag.testkit.jvm.Jdk;

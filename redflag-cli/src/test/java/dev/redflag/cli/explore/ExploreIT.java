@@ -3,8 +3,8 @@ package dev.redflag.cli.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Evidence;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.report.json.JsonInput;
 import dev.redflag.testkit.jvm.Jdk;

@@ -2,8 +2,8 @@ package dev.redflag.cli.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.run.Run;

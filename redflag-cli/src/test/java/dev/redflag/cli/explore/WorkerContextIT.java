@@ -3,7 +3,7 @@ package dev.redflag.cli.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.testkit.jvm.Jdk;
 import dev.redflag.testkit.jvm.Outcome;
@@ -83,7 +83,7 @@ class WorkerContextIT {
         .contains("asserts() SUCCESSFUL", "waits() SUCCESSFUL", "failsOnlyOnce() SUCCESSFUL");
     assertThat(user().tests())
         .hasSize(3)
-        .allMatch(test -> test.reason().startsWith("it passes only in the test JVM"));
+        .allMatch(test -> test.reason().text().startsWith("it passes only in the test JVM"));
     assertThat(user().run().failures()).isEmpty();
   }
 

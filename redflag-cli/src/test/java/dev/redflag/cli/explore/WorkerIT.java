@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.testkit.jvm.Jdk;
@@ -145,7 +146,7 @@ class WorkerIT {
         .extracting(Failure::test)
         .containsExactlyInAnyOrder("VirtualSuiteTest#a_virtual", "VirtualSuiteTest#b_virtual");
     // The ordinary run of such a test may lose its update too.
-    assertThat(user.tests()).noneMatch(test -> "it uses no second thread".equals(test.reason()));
+    assertThat(user.tests()).noneMatch(test -> test.has(Reason.Cause.NO_SECOND_THREAD));
   }
 
   @Tag("full")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Remark;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.cli.FrameworkJars;
 import dev.redflag.report.json.JsonInput;

@@ -1,8 +1,8 @@
 package dev.redflag.agent.lifecycle;
 
 import dev.redflag.agent.output.RunNotices;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.run.Notice;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Scope;
 import java.lang.instrument.Instrumentation;
 import java.util.List;

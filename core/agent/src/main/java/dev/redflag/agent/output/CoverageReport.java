@@ -1,6 +1,5 @@
 package dev.redflag.agent.output;
 
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.NormalizedNames;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
@@ -9,6 +8,7 @@ import dev.redflag.analysis.run.Sharing;
 import dev.redflag.analysis.suppress.Suppression;
 import dev.redflag.analysis.suppress.Suppressions;
 import dev.redflag.happensbefore.HiddenState;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.runtime.race.DroppedChecks;
 import dev.redflag.runtime.shadow.ShadowRoom;

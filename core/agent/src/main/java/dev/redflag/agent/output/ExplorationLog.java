@@ -2,6 +2,7 @@ package dev.redflag.agent.output;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingAccess;
@@ -73,10 +74,11 @@ public final class ExplorationLog {
   }
 
   /** Returns the reason of a subject that has run without ending a schedule, if there is one. */
-  public Optional<String> whyNoneEnded() {
+  public Optional<Reason> whyNoneEnded() {
     return tests().stream()
-        .map(test -> String.valueOf(test.reason()))
-        .filter(reason -> reason.startsWith(ExploredTest.NONE_ENDED))
+        .filter(
+            test -> test.has(Reason.Cause.NONE_ENDED) || test.has(Reason.Cause.NONE_ENDED_IN_TIME))
+        .flatMap(test -> Stream.ofNullable(test.reason()))
         .findFirst();
   }
 

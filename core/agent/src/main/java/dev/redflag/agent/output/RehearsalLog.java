@@ -1,8 +1,8 @@
 package dev.redflag.agent.output;
 
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.suppress.Suppressions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,8 +50,8 @@ public final class RehearsalLog {
   }
 
   /** Adds a method that was not rehearsed, with a clause that says why. The latest one counts. */
-  public synchronized void addNotRehearsed(String method, String reason) {
-    notRehearsed.put(method, new Remark(method, reason));
+  public synchronized void addNotRehearsed(Remark method) {
+    notRehearsed.put(method.name(), method);
   }
 
   /** Notes a failure that is reported as a skip, and returns the message of that skip. */

@@ -7,7 +7,7 @@ import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.report.session.PrintedMarks;
 import dev.redflag.report.session.PrintedRaces;
@@ -128,7 +128,7 @@ public final class TestFailures {
    */
   public synchronized void noteUnfinishedTest() {
     for (String sentence : unmatched.sentences()) {
-      notices.accept(Notice.Kind.UNUSED, sentence);
+      notices.accept(Notice.Kind.UNMATCHED, sentence);
     }
     ofRunning.keySet().stream()
         .filter(test -> marked && test.isRunningTest())

@@ -1,7 +1,7 @@
 package dev.redflag.agent.tests;
 
-import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.TestPath;
+import dev.redflag.text.TestNames;
 
 /**
  * Names one execution of a test.
@@ -17,7 +17,7 @@ public record TestId(String framework, String className, String name, String key
 
   /** Returns the test as {@code Class#method}. */
   public String method() {
-    return ExploredTest.methodOf(name);
+    return TestNames.methodOf(name);
   }
 
   /** Returns what selects this test in another JVM. */

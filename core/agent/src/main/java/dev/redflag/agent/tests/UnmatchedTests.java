@@ -3,7 +3,6 @@ package dev.redflag.agent.tests;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.options.Options;
-import dev.redflag.analysis.run.Notice;
 import dev.redflag.text.Excerpt;
 import dev.redflag.text.TestPattern;
 import java.io.File;
@@ -31,8 +30,7 @@ import org.objectweb.asm.tree.ClassNode;
  * match no test. They guard side effects, so the compiled tests are searched before the first one
  * runs.
  */
-public final class UnmatchedTests {
-  private static final String ENDING = "' matches no test, so it excludes nothing.";
+final class UnmatchedTests {
 
   private final Map<TestPattern, Option> unmatched = new LinkedHashMap<>();
   private final Options options;
@@ -90,14 +88,9 @@ public final class UnmatchedTests {
               + Excerpt.quoted(pattern.getKey().toString())
               + " of option '"
               + pattern.getValue().key()
-              + ENDING);
+              + "' matches no test, so it excludes nothing.");
     }
     return sentences;
-  }
-
-  /** Returns true if a notice names a pattern that matches no test. */
-  public static boolean namesPattern(Notice notice) {
-    return notice.text().endsWith(ENDING);
   }
 
   /** Surefire 2 shows only what goes through its own stream. */

@@ -3,7 +3,9 @@ package dev.redflag.agent.transform;
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.instrument.Instrumenter;
 import dev.redflag.instrument.cache.ClassCache;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Coverage;
+import dev.redflag.instrument.config.Dependencies;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.instrument.link.RelocatableClass;
@@ -26,11 +28,6 @@ import java.util.function.Consumer;
  * orders nothing in the program.
  */
 public final class HookTransformer implements ClassFileTransformer {
-  /** The classes of the project's dependencies. */
-  public interface Dependencies {
-    /** Returns true if a class that is being defined is one of them. */
-    boolean contains(String className, ProtectionDomain domain, ClassLoader loader);
-  }
 
   private final Instrumenter instrumenter;
 
@@ -206,7 +203,7 @@ public final class HookTransformer implements ClassFileTransformer {
 
   private void failed(String name, Throwable error) {
     try {
-      coverage.untouched(name.replace('/', '.'), "instrumentation failed with " + error);
+      coverage.failed(name.replace('/', '.'), "instrumentation failed with " + error);
     } catch (Throwable again) {
       // Out of memory or stack: the class is loaded as it is, and no more can be done.
     }

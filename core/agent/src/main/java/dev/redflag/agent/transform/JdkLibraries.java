@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.config.JdkScope;
 import dev.redflag.instrument.config.JdkScope.Choice;

@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.jdk.JdkWeaver;
 import java.lang.instrument.Instrumentation;
@@ -79,7 +80,7 @@ public final class LoadedClasses {
           retransform(List.of(one));
         }
       } else {
-        coverage.untouched(
+        coverage.failed(
             classes.get(0).getName(), "the JVM refused the instrumented class: " + refused);
       }
     }

@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

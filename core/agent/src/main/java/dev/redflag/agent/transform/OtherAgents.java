@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.runtime.work.ToolPackages;
 import java.io.File;
 import java.io.IOException;

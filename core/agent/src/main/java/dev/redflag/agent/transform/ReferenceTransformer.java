@@ -1,6 +1,7 @@
 package dev.redflag.agent.transform;
 
 import dev.redflag.instrument.Instrumenter;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.runtime.hook.HiddenClasses;
 import org.objectweb.asm.ClassReader;

@@ -26,7 +26,7 @@ class RunHealthTest {
     coverage.untouched("a.Old", "its class file is not understood: version 3");
     assertThat(RunHealth.notices(Options.of(Map.of()), coverage))
         .noneMatch(notice -> notice.text().contains("a.Old"));
-    coverage.untouched("a.B", "it could not be instrumented: java.lang.NullPointerException");
+    coverage.failed("a.B", "it could not be instrumented: java.lang.NullPointerException");
     assertThat(RunHealth.notices(Options.of(Map.of()), coverage))
         .anyMatch(
             notice -> notice.kind() == Notice.Kind.INCOMPLETE && notice.text().contains("a.B"));

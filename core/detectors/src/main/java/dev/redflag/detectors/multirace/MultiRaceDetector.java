@@ -9,6 +9,7 @@ import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.detector.AllocationListener;
 import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Counters;
+import dev.redflag.runtime.race.Accuracy;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.sync.EdgeKind;
@@ -35,8 +36,6 @@ public final class MultiRaceDetector extends RepeatedAccesses implements Transit
 
   /** Level of all that is found while checking is suspended. */
   private static final int SUSPENDED = 1000;
-
-  private static final String OTHER_PARTS = "perhaps on other parts of one unit";
 
   private final MultiRaceSettings settings;
 
@@ -233,8 +232,8 @@ public final class MultiRaceDetector extends RepeatedAccesses implements Transit
 
   /** Says that the accesses of a warning may be to different variables, and how to find out. */
   private static void advise(ThreadState t, String setting) {
-    if (!t.prior.accuracy.endsWith(OTHER_PARTS)) {
-      t.prior.accuracy += ", and " + OTHER_PARTS;
+    if (!t.prior.accuracy.endsWith(Accuracy.OTHER_PARTS)) {
+      t.prior.accuracy += ", and " + Accuracy.OTHER_PARTS;
     }
     if (setting != null) {
       t.prior.accuracy += "; to split the unit, append :" + setting + " to the detector";
@@ -359,7 +358,7 @@ public final class MultiRaceDetector extends RepeatedAccesses implements Transit
     }
     t.prior.set(other, otherWrites);
     if (v.coarse) {
-      t.prior.suspect(other, otherWrites, 0, "unordered, but " + OTHER_PARTS);
+      t.prior.suspect(other, otherWrites, 0, "unordered, but " + Accuracy.OTHER_PARTS);
     }
     return true;
   }

@@ -7,6 +7,7 @@ import dev.redflag.runtime.detector.Counters;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.Accuracy;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -42,8 +43,8 @@ public class RaceTrackDetector extends ConcurrencyDetector implements FastPath {
   private static final String[] ACCURACY = {
     "field or element level, no common lock and several threads at once",
     "field or element level, no common lock",
-    "object level, no common lock and several threads at once",
-    "object level, no common lock",
+    Accuracy.OBJECT_LEVEL + ", no common lock and several threads at once",
+    Accuracy.OBJECT_LEVEL + ", no common lock",
   };
 
   private static final String LATER = "later access to a reported variable by another thread";

@@ -14,15 +14,12 @@ public final class Coverage {
   /** How many classes, and how many methods, are listed by name. */
   public static final int LISTED = 1000;
 
-  /** A class that was left as it is, and why. */
-  public record Untouched(String className, String reason) {
-    /** Returns true if the reason is an internal error, not a limit or a property of the class. */
-    public boolean failed() {
-      return reason.contains("could not be instrumented: ")
-          || reason.startsWith("instrumentation failed")
-          || reason.startsWith("the JVM refused");
-    }
-  }
+  /**
+   * A class that was left as it is, and why.
+   *
+   * @param failed whether the reason is an internal error, not a limit or a property of the class
+   */
+  public record Untouched(String className, String reason, boolean failed) {}
 
   /** A method that was given fewer hooks than it needs, and why. */
   public record Lightened(String className, String method, String reason) {}
@@ -75,11 +72,20 @@ public final class Coverage {
 
   /** A class passed untouched; public for those who drop a class before it comes here. */
   public void untouched(String className, String reason) {
+    add(className, reason, false);
+  }
+
+  /** Notes that an internal error has left a class untouched. */
+  public void failed(String className, String reason) {
+    add(className, reason, true);
+  }
+
+  private void add(String className, String reason, boolean failed) {
     boolean first;
     synchronized (this) {
       untouchedClasses++;
       if (untouched.size() < LISTED) {
-        untouched.add(new Untouched(className, reason));
+        untouched.add(new Untouched(className, reason, failed));
       }
       first = warned.size() < LISTED && warned.add(reason);
     }

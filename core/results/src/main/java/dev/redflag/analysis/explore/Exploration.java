@@ -1,5 +1,6 @@
 package dev.redflag.analysis.explore;
 
+import dev.redflag.analysis.finding.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

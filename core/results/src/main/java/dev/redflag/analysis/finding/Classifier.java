@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
  * <p>The first rule that fits decides, the special before the general. A rule that calls a race
  * harmless asks for all that makes it so; where a fact is missing, the graver class stands.
  */
-final class Classifier {
+public final class Classifier {
   private static final long ANY_TEST = TESTED | TESTED_ZERO;
   private static final long AFTER_ANY_TEST = AFTER_TEST | AFTER_ZERO_TEST;
 
@@ -87,6 +87,12 @@ final class Classifier {
     }
     return new Classification(
         RaceClass.UNORDERED, "no pattern fits what the code does with the value");
+  }
+
+  /** Returns true if only the declared type of a field suggests the pattern of a race. */
+  public static boolean restsOnDeclaredType(RaceRecord record) {
+    return record.kind() != LocationKind.OBJECT
+        && classify(record).equals(new Classifier(record).publication());
   }
 
   private interface Rule {

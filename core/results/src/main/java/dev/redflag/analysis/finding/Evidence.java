@@ -1,6 +1,7 @@
 package dev.redflag.analysis.finding;
 
 import dev.redflag.runtime.race.EvidenceRecord;
+import dev.redflag.text.Keyed;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param fix the repair as a clause, if there is a specific one
  * @param note a sentence about what was observed, such as the result of {@code redflag confirm}
  * @param harm how the program's outcome changed when the finding was forced
+ * @param status whether the problem has happened
  */
 @NullMarked
 public record Evidence(
@@ -28,16 +30,20 @@ public record Evidence(
     List<Step> steps,
     @Nullable String fix,
     @Nullable String note,
-    @Nullable String harm) {
+    @Nullable String harm,
+    Status status) {
   /** Evidence without any content. */
-  public static final Evidence NONE = new Evidence(List.of(), List.of(), null, null, null);
+  public static final Evidence NONE =
+      new Evidence(List.of(), List.of(), null, null, null, Status.NONE);
 
-  /** The start of the note of a finding that a steered run has forced. */
-  public static final String CONFIRMED = "Confirmed: in a steered run, ";
-
-  /** The note of a deadlock that happened. */
-  public static final String OCCURRED =
-      "The deadlock occurred: these threads wait for each other and cannot continue.";
+  /** Whether the problem has happened. */
+  public enum Status implements Keyed {
+    NONE,
+    /** The threads of a deadlock wait for each other. */
+    OCCURRED,
+    /** A steered run has forced the finding. */
+    CONFIRMED
+  }
 
   /**
    * One operation of one thread.
@@ -123,16 +129,20 @@ public record Evidence(
 
   /** Returns whether the finding is a deadlock that happened. */
   public boolean occurred() {
-    return OCCURRED.equals(note);
+    return status == Status.OCCURRED;
   }
 
   /** Returns whether a steered run has forced the finding. */
   public boolean isConfirmed() {
-    return note != null && note.startsWith(CONFIRMED);
+    return status == Status.CONFIRMED;
   }
 
   /** Returns this evidence with another note and harm. */
   public Evidence withOutcome(String newNote, @Nullable String newHarm) {
-    return new Evidence(witness, steps, fix, newNote, newHarm);
+    return new Evidence(witness, steps, fix, newNote, newHarm, Status.NONE);
+  }
+
+  public Evidence withStatus(Status other) {
+    return new Evidence(witness, steps, fix, note, harm, other);
   }
 }

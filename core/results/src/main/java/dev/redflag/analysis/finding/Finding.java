@@ -3,6 +3,7 @@ package dev.redflag.analysis.finding;
 import dev.redflag.text.Keyed;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A race as a user reads of it: one a variable and pair of source lines, however often it happened.
@@ -233,8 +234,12 @@ public record Finding(
   }
 
   @Override
-  public Family family() {
-    return Family.FINDING;
+  public <T> T match(
+      Function<Finding, T> finding,
+      Function<Failure, T> failure,
+      Function<RowRace, T> rows,
+      Function<Candidate, T> candidate) {
+    return finding.apply(this);
   }
 
   @Override
@@ -296,5 +301,15 @@ public record Finding(
   @Override
   public boolean isInTestCode() {
     return context.inTestCode();
+  }
+
+  @Override
+  public boolean isOftenHarmless() {
+    return raceClass.benign();
+  }
+
+  @Override
+  public boolean isDeadlock() {
+    return kind == Kind.DEADLOCK;
   }
 }

@@ -57,8 +57,8 @@ public final class Findings {
         count,
         null,
         record.caught(),
-        access(record.current(), true),
-        access(record.earlier(), !CoarseWarnings.isOfHotSite(record.doubt())),
+        access(record.current()),
+        access(record.earlier()),
         FindingContext.UNKNOWN.withDoubt(record.doubt()));
   }
 
@@ -91,7 +91,7 @@ public final class Findings {
     };
   }
 
-  private static FindingAccess access(AccessRecord record, boolean hasValue) {
+  private static FindingAccess access(AccessRecord record) {
     return new FindingAccess(
         record.write(),
         record.thread(),
@@ -103,7 +103,7 @@ public final class Findings {
         record.operation(),
         record.synchronization(),
         site(record),
-        hasValue ? record.value() : null,
+        record.value(),
         record.replaced(),
         AccessContext.UNKNOWN);
   }

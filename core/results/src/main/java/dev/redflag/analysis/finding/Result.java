@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * on rows, or a candidate of the scan. Suppressions, baselines and the verdict know only this type.
  */
 @NullMarked
-public interface Result {
+public sealed interface Result permits Finding, Failure, RowRace, Candidate {
   /** The kinds of result that have their own keys in files, in the order of a report. */
   enum Family {
     FAILURE,
@@ -107,7 +108,24 @@ public interface Result {
   /** Returns an id that is the same in every run. */
   String id();
 
-  Family family();
+  /**
+   * Applies the function for this kind of result. It stands for an exhaustive {@code switch}, which
+   * Java 17 lacks: a new kind adds a parameter, so the compiler names each place that must handle
+   * it.
+   */
+  <T> T match(
+      Function<Finding, T> finding,
+      Function<Failure, T> failure,
+      Function<RowRace, T> rows,
+      Function<Candidate, T> candidate);
+
+  default Family family() {
+    return match(
+        finding -> Family.FINDING,
+        failure -> Family.FAILURE,
+        rows -> Family.ROWS,
+        candidate -> Family.CANDIDATE);
+  }
 
   Finding.Confidence confidence();
 
@@ -148,6 +166,15 @@ public interface Result {
   }
 
   default boolean isInTestCode() {
+    return false;
+  }
+
+  /** Returns true for a data race of a pattern that often does no harm. */
+  default boolean isOftenHarmless() {
+    return false;
+  }
+
+  default boolean isDeadlock() {
     return false;
   }
 

@@ -42,8 +42,11 @@ public final class ScheduleFindings {
             List.of(record.witness()),
             steps,
             record.fix(),
-            claim == Claim.ACTUAL_DEADLOCK ? Evidence.OCCURRED : null,
-            null);
+            claim == Claim.ACTUAL_DEADLOCK
+                ? "The deadlock occurred: these threads wait for each other and cannot continue."
+                : null,
+            null,
+            claim == Claim.ACTUAL_DEADLOCK ? Evidence.Status.OCCURRED : Evidence.Status.NONE);
     Finding finding = race.withContext(race.context().withEvidence(evidence));
     return switch (claim) {
       case PREDICTED_RACE -> finding.withConfidence(Confidence.PREDICTED);
@@ -98,7 +101,8 @@ public final class ScheduleFindings {
                 .toList(),
             seen.fix(),
             seen.note(),
-            seen.harm());
+            seen.harm(),
+            seen.status());
     Stream<String> locks =
         steps.stream().map(step -> fields.getOrDefault(step.subject(), lockClass(step.subject())));
     return as(

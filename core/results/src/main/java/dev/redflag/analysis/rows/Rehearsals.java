@@ -1,6 +1,7 @@
 package dev.redflag.analysis.rows;
 
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.analysis.finding.RowRace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -33,7 +33,10 @@ public record Notice(Kind kind, String text) {
         .distinct()
         .filter(n -> n.kind != Kind.HINT || hints.containsValue(n))
         .filter(n -> n.kind != Kind.NOTHING_CHECKED || nothingChecked)
-        .filter(n -> n.kind != Kind.UNUSED || ofJvms.stream().allMatch(all -> all.contains(n)))
+        .filter(
+            n ->
+                (n.kind != Kind.UNUSED && n.kind != Kind.UNMATCHED)
+                    || ofJvms.stream().allMatch(all -> all.contains(n)))
         .toList();
   }
 
@@ -50,6 +53,10 @@ public record Notice(Kind kind, String text) {
      * are merged, unless every JVM has it.
      */
     UNUSED,
+    /** A pattern that excludes tests matches none. It is merged like {@link #UNUSED}. */
+    UNMATCHED,
+    /** The result stands, but what needs an unsupported release of a library was left out. */
+    UNSUPPORTED,
     /**
      * Advice that a run needs only once. Of several that end with the same sentence, the first is
      * kept when runs are merged.

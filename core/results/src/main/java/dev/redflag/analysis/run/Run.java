@@ -1,15 +1,15 @@
 package dev.redflag.analysis.run;
 
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Result;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage.Unmodelled;
 import dev.redflag.analysis.run.Coverage.Untouched;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -61,12 +61,14 @@ public enum Verdict {
     Result first = run.results().stream().filter(policy::fails).findFirst().orElse(null);
     if (this != RACE || first == null) {
       return reason;
-    } else if (first instanceof Finding finding) {
-      String article = finding.kind() == Finding.Kind.ATOMICITY ? "an " : "a ";
-      return article + finding.kind().noun() + " was found";
     }
-    return first.family() == Result.Family.FAILURE
-        ? "a schedule failed"
-        : "a race on database rows was found";
+    return first.match(
+        finding ->
+            (finding.kind() == Finding.Kind.ATOMICITY ? "an " : "a ")
+                + finding.kind().noun()
+                + " was found",
+        failure -> "a schedule failed",
+        rows -> "a race on database rows was found",
+        candidate -> "the scan found a candidate");
   }
 }

@@ -1,11 +1,12 @@
 package dev.redflag.analysis.scan;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -75,28 +76,31 @@ public record Change(
 
   /** Returns true if a result's variable or statements have changed, or a method on its stacks. */
   public boolean covers(Result result) {
-    if (result.lanes().stream().flatMap(lane -> lane.stack().stream()).anyMatch(this::contains)) {
-      return true;
-    } else if (result instanceof Candidate candidate) {
-      // A candidate shows only two of the accesses to its variable.
-      return used.contains(candidate.variable())
-          || fields.contains(candidate.variable())
-          || !Collections.disjoint(fields, candidate.sharedThrough());
-    } else if (result instanceof Finding finding) {
-      return variablesOf(finding).anyMatch(fields::contains)
-          || finding.accesses().stream()
-              .flatMap(
-                  access -> Stream.concat(access.stack().stream(), access.startedAt().stream()))
-              .anyMatch(this::contains);
-    } else if (result instanceof RowRace race) {
-      return coversRows(race);
-    }
-    return result instanceof Failure failure
-        && (failure.details().stream()
-                .map(line -> line.strip().replaceFirst("^at ", ""))
-                .anyMatch(this::contains)
-            || failure.steps().stream()
-                .anyMatch(step -> users.contains(Frames.method(step.location()))));
+    return result.lanes().stream().flatMap(lane -> lane.stack().stream()).anyMatch(this::contains)
+        || result.match(
+            this::coversFinding, this::coversFailure, this::coversRows, this::coversCandidate);
+  }
+
+  /** A candidate shows only two of the accesses to its variable. */
+  private boolean coversCandidate(Candidate candidate) {
+    return used.contains(candidate.variable())
+        || fields.contains(candidate.variable())
+        || !Collections.disjoint(fields, candidate.sharedThrough());
+  }
+
+  private boolean coversFinding(Finding finding) {
+    return variablesOf(finding).anyMatch(fields::contains)
+        || finding.accesses().stream()
+            .flatMap(access -> Stream.concat(access.stack().stream(), access.startedAt().stream()))
+            .anyMatch(this::contains);
+  }
+
+  private boolean coversFailure(Failure failure) {
+    return failure.details().stream()
+            .map(line -> line.strip().replaceFirst("^at ", ""))
+            .anyMatch(this::contains)
+        || failure.steps().stream()
+            .anyMatch(step -> users.contains(Frames.method(step.location())));
   }
 
   private static Stream<String> variablesOf(Finding finding) {

@@ -1,7 +1,8 @@
 package dev.redflag.analysis.scan;
 
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.redflag.analysis.suppress;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.Result;

@@ -2,6 +2,7 @@ package dev.redflag.report.binary;
 
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Evidence.Step;
+import dev.redflag.report.file.OldSentences;
 import dev.redflag.runtime.format.BlockReader;
 import dev.redflag.runtime.format.ContainerException;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
@@ -19,6 +20,9 @@ final class EvidenceRecords {
   private static final List<Role> ROLES =
       List.of(Role.HOLDS, Role.WANTS, Role.CHECK, Role.ACT, Role.OTHER);
 
+  private static final List<Evidence.Status> STATUSES =
+      List.of(Evidence.Status.NONE, Evidence.Status.OCCURRED, Evidence.Status.CONFIRMED);
+
   private EvidenceRecords() {}
 
   static void write(Evidence evidence, SessionWriter writer) {
@@ -30,6 +34,11 @@ final class EvidenceRecords {
       record.text(step.thread()).text(step.subject()).texts(step.stack());
     }
     record.writeAs(SessionFormat.EVIDENCE);
+    if (evidence.status() != Evidence.Status.NONE) {
+      new PendingRecord(writer)
+          .number(STATUSES.indexOf(evidence.status()))
+          .writeAs(SessionFormat.STATUS);
+    }
   }
 
   static Evidence read(BlockReader in, ContextRecords.Texts texts) throws ContainerException {
@@ -44,6 +53,10 @@ final class EvidenceRecords {
       String subject = Objects.requireNonNullElse(texts.next(), "");
       steps.add(new Step(role, thread, subject, ContextRecords.list(in, texts)));
     }
-    return new Evidence(witness, steps, fix, note, harm);
+    return new Evidence(witness, steps, fix, note, harm, OldSentences.statusOf(note));
+  }
+
+  static Evidence.Status status(BlockReader in) throws ContainerException {
+    return STATUSES.get(in.numberBelow(STATUSES.size(), "status"));
   }
 }

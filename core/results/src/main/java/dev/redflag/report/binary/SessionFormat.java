@@ -60,6 +60,9 @@ final class SessionFormat {
   /** The evidence of the finding that follows; see {@link EvidenceRecords}. */
   static final int EVIDENCE = 16;
 
+  /** A number. Follows the evidence of a problem that has happened. Since release 0.13.0. */
+  static final int STATUS = 20;
+
   /** The results of exploration: a number of texts, which together are a JSON object. */
   static final int EXPLORATION = 17;
 

@@ -39,6 +39,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -151,6 +152,10 @@ public final class SessionReader {
         case SessionFormat.FAST_MODE ->
             coverage = coverage.withFast(new FastCoverage(in.longNumber(), in.longNumber()));
         case SessionFormat.EVIDENCE -> evidence = EvidenceRecords.read(in, this::text);
+        case SessionFormat.STATUS ->
+            evidence =
+                Objects.requireNonNullElse(evidence, Evidence.NONE)
+                    .withStatus(EvidenceRecords.status(in));
         case SessionFormat.CONTEXT -> context = ContextRecords.read(in, this::text);
         case SessionFormat.TEST_CODE -> amend(true, FindingContext::withTestCode);
         case SessionFormat.FIX -> amend(text(), FindingContext::withFix);

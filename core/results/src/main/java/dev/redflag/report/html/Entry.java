@@ -1,14 +1,16 @@
 package dev.redflag.report.html;
 
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.text.Description;
+import dev.redflag.report.text.RowText;
 import dev.redflag.text.Keyed;
+import dev.redflag.text.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -94,6 +96,13 @@ record Entry(List<? extends Result> results, Status status, Digest.@Nullable Ent
     return first() instanceof Finding finding
         ? finding.kind().noun()
         : Description.of(first()).noun();
+  }
+
+  /** Returns a number of such results in words, such as "2 data races". */
+  String count(int number) {
+    return first().family() == Result.Family.ROWS
+        ? RowText.count(number)
+        : Plural.of(number, noun());
   }
 
   /** Returns the findings of this entry, or null if it is another kind of result. */

@@ -1,7 +1,7 @@
 package dev.redflag.report.html;
 
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.report.text.FailureText;
 import java.io.IOException;
 import java.util.List;

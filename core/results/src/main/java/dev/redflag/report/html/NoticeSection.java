@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class NoticeSection {
   private static final Set<Notice.Kind> MINOR =
-      Set.of(Notice.Kind.WARNING, Notice.Kind.HINT, Notice.Kind.SKIPPED_TEST);
+      Set.of(
+          Notice.Kind.WARNING, Notice.Kind.UNSUPPORTED, Notice.Kind.HINT, Notice.Kind.SKIPPED_TEST);
   private static final int MAX_OPEN_MINOR = 3;
 
   /** A note that lists tests can fill several screens. */

@@ -1,12 +1,10 @@
 package dev.redflag.report.html;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Digest;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.report.text.Description;
@@ -121,7 +119,8 @@ record ResultList(
     if (first instanceof Finding finding && finding.isInDependency()) {
       writeTag("tag", "dependency " + finding.context().jar());
     }
-    if (first.confidence() != Finding.Confidence.PROVED && !(first instanceof Candidate)) {
+    if (first.confidence() != Finding.Confidence.PROVED
+        && first.family() != Result.Family.CANDIDATE) {
       writeTag("tag", first.confidence().key());
     }
     writeTag(entry.status() == Entry.Status.FAILS ? "tag bad" : "tag", entry.status().labelFor(1));
@@ -133,16 +132,16 @@ record ResultList(
   }
 
   private static String nameOf(Entry entry) {
-    RaceGroup group = entry.group();
-    Result first = entry.first();
-    if (group != null) {
-      return FindingSection.nameOf(group);
-    } else if (first instanceof Failure failure) {
-      return failure.test() == null
-          ? Objects.requireNonNullElse(failure.subject(), "the program")
-          : FailureText.testOf(failure);
-    }
-    return first instanceof RowRace race ? RowText.title(race) : ScanText.title((Candidate) first);
+    return entry
+        .first()
+        .match(
+            finding -> FindingSection.nameOf(Objects.requireNonNull(entry.group())),
+            failure ->
+                failure.test() == null
+                    ? Objects.requireNonNullElse(failure.subject(), "the program")
+                    : FailureText.testOf(failure),
+            RowText::title,
+            ScanText::title);
   }
 
   private String placeOf(String location) {

@@ -1,10 +1,10 @@
 package dev.redflag.report.html;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.finding.Result.Step;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.source.Excerpt;
 import dev.redflag.report.source.Frame;
 import dev.redflag.report.source.SourceRoots;
@@ -15,8 +15,6 @@ import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,7 +27,6 @@ import org.jspecify.annotations.NullMarked;
 record ResultSection(
     SourceRoots sources, Html html, UnaryOperator<String> links, boolean hasCommand) {
   private static final int SOURCE_CONTEXT = 2;
-  private static final Pattern REPLAY = Pattern.compile("(Replay[^:]*:) (.*)");
 
   void write(Result result) throws IOException {
     Description description = Description.of(result);
@@ -53,14 +50,19 @@ record ResultSection(
   }
 
   private void writeSentence(String sentence, Description description) throws IOException {
-    Matcher replay = REPLAY.matcher(sentence);
-    if (replay.matches()) {
-      if (!(hasCommand
-          && description.result() instanceof Failure failure
-          && failure.replayable())) {
-        html.command(replay.group(1), replay.group(2));
+    if (description.result() instanceof Failure failure
+        && failure.schedule() != null
+        && sentence.equals(FailureText.replay(failure))) {
+      if (!(hasCommand && failure.replayable())) {
+        html.command(FailureText.replayLabel(failure), FailureText.replayCommand(failure));
       }
-    } else if (description.result() instanceof Candidate candidate
+    } else {
+      writeProse(sentence, description);
+    }
+  }
+
+  private void writeProse(String sentence, Description description) throws IOException {
+    if (description.result() instanceof Candidate candidate
         && candidate.provedBy() != null
         && sentence.equals(ScanText.status(candidate))) {
       html.markup("<p><a href=\"")

@@ -1,7 +1,7 @@
 package dev.redflag.report.html;
 
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.Frames;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.text.ScanText;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -4,12 +4,10 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Verdict;
-import dev.redflag.report.text.RowText;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,16 +31,12 @@ record VerdictSection(Run run, FailurePolicy policy, List<Entry> entries) {
   }
 
   private String countFailing() {
-    Map<String, Integer> byNoun = new LinkedHashMap<>();
-    entries.stream()
+    return entries.stream()
         .filter(entry -> entry.status() == Entry.Status.FAILS)
-        .forEach(entry -> byNoun.merge(entry.noun(), 1, Integer::sum));
-    return byNoun.entrySet().stream()
-        .map(
-            kind ->
-                kind.getKey().endsWith(" on rows")
-                    ? RowText.count(kind.getValue())
-                    : Plural.of(kind.getValue(), kind.getKey()))
+        .collect(Collectors.groupingBy(Entry::noun, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(alike -> alike.get(0).count(alike.size()))
         .collect(Collectors.joining(", "));
   }
 

@@ -8,7 +8,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Evidence.Step;
+import dev.redflag.report.file.OldSentences;
 import dev.redflag.runtime.race.EvidenceRecord.Role;
+import dev.redflag.text.Keyed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,9 @@ final class EvidenceJson {
     writeIfPresent(out, "fix", evidence.fix());
     writeIfPresent(out, "note", evidence.note());
     writeIfPresent(out, "harm", evidence.harm());
+    if (evidence.status() != Evidence.Status.NONE) {
+      out.name("status").value(evidence.status().key());
+    }
     List<Step> holds = evidence.steps(Role.HOLDS);
     if (!holds.isEmpty()) {
       writeCycle(out, holds, evidence.steps(Role.WANTS));
@@ -81,7 +86,10 @@ final class EvidenceJson {
         steps,
         textIfPresent(finding, "fix"),
         textIfPresent(finding, "note"),
-        textIfPresent(finding, "harm"));
+        textIfPresent(finding, "harm"),
+        finding.has("status")
+            ? Keyed.parse(Evidence.Status.class, JsonMembers.text(finding, "status"))
+            : OldSentences.statusOf(textIfPresent(finding, "note")));
   }
 
   private static Step step(Role role, JsonObject o, String thread, String subject, String stack) {

@@ -14,10 +14,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.report.file.OldSentences;
 import dev.redflag.text.Keyed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,7 +66,10 @@ public final class ExplorationJson {
       out.beginObject().name("test").value(test.test()).name("schedules").value(test.schedules());
       out.name("distinct").value(test.distinct()).name("uncontrolled").value(test.uncontrolled());
       out.name("millis").value(test.millis()).name("stopped").value(test.stopped().key());
-      out.name("reason").value(test.reason()).name("outside").value(test.outside());
+      Reason reason = test.reason();
+      out.name("reason").value(reason == null ? null : reason.text());
+      writeIfPresent(out, "cause", reason == null ? null : reason.cause().key());
+      out.name("outside").value(test.outside());
       writeIfPresent(out, "displayName", test.displayName());
       out.endObject();
     }
@@ -93,6 +98,7 @@ public final class ExplorationJson {
       out.name("stalledAt").value(margin.location());
     }
     writeAll(out, "notes", failure.notes());
+    writeIfPresent(out, "fix", failure.fix());
     out.name("steps").beginArray();
     for (Result.Step step : failure.steps()) {
       out.beginObject().name("number").value(step.number()).name("thread").value(step.thread());
@@ -144,9 +150,20 @@ public final class ExplorationJson {
         required(o, "uncontrolled").getAsLong(),
         required(o, "millis").getAsLong(),
         Keyed.parse(ExploredTest.Stopped.class, text(o, "stopped")),
-        optional(o, "reason"),
+        reason(o),
         optional(o, "outside"),
         optional(o, "displayName"));
+  }
+
+  private static @Nullable Reason reason(JsonObject o) {
+    String text = optional(o, "reason");
+    return text == null
+        ? null
+        : new Reason(
+            o.has("cause")
+                ? Keyed.parse(Reason.Cause.class, text(o, "cause"))
+                : OldSentences.causeOf(text),
+            text);
   }
 
   private static Failure failure(JsonObject o, @Nullable String onlyProgram) {
@@ -183,7 +200,8 @@ public final class ExplorationJson {
             o.has("program") ? optional(o, "program") : onlyProgram,
             optional(o, "displayName"),
             optional(o, "sharedId")),
-        o.has("stallMillis") ? margin(o) : null);
+        o.has("stallMillis") ? margin(o) : null,
+        o.has("fix") ? optional(o, "fix") : OldSentences.fixIn(optionalStrings(o, "notes")));
   }
 
   private static Failure.Margin margin(JsonObject o) {

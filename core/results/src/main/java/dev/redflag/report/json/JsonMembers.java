@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.text.Keyed;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -59,7 +60,14 @@ final class JsonMembers {
 
   static List<Remark> remarks(JsonObject o, String key) {
     return objects(o, key).stream()
-        .map(e -> new Remark(text(e, "name"), text(e, "reason")))
+        .map(
+            e ->
+                new Remark(
+                    text(e, "name"),
+                    text(e, "reason"),
+                    e.has("cause")
+                        ? Keyed.parse(Remark.Cause.class, text(e, "cause"))
+                        : Remark.Cause.OTHER))
         .toList();
   }
 
@@ -88,7 +96,11 @@ final class JsonMembers {
     out.name(key).beginArray();
     for (Remark remark : remarks) {
       out.beginObject().name("name").value(remark.name());
-      out.name("reason").value(remark.reason()).endObject();
+      out.name("reason").value(remark.reason());
+      if (remark.cause() != Remark.Cause.OTHER) {
+        out.name("cause").value(remark.cause().key());
+      }
+      out.endObject();
     }
     out.endArray();
   }

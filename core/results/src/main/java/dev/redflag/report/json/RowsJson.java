@@ -9,9 +9,9 @@ import static dev.redflag.report.json.JsonMembers.writeAll;
 
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.text.Keyed;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;

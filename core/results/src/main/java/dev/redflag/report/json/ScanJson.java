@@ -9,9 +9,9 @@ import static dev.redflag.report.json.JsonMembers.writeAll;
 
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Candidate.Trait;
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.scan.Candidate;
-import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.text.ScanText;

@@ -3,12 +3,10 @@ package dev.redflag.report.sarif;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.finding.RaceClass;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.report.source.SourceRoots;
 import dev.redflag.text.Secrets;
 import java.io.IOException;
@@ -92,8 +90,13 @@ public final class SarifReport {
    */
   private static List<Result> listed(Run run) {
     return run.openResults().stream()
-        .filter(result -> !(result instanceof Candidate candidate && candidate.provedBy() != null))
-        .filter(result -> !(result instanceof Failure failure && failure.suspected()))
+        .filter(
+            result ->
+                result.match(
+                    finding -> true,
+                    failure -> !failure.suspected(),
+                    rows -> true,
+                    candidate -> candidate.provedBy() == null))
         .toList();
   }
 

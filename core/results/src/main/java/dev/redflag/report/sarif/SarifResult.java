@@ -84,7 +84,7 @@ final class SarifResult {
   private String level() {
     if (result.family() == Result.Family.CANDIDATE
         || result.isInDependency()
-        || (result instanceof Finding finding && finding.raceClass().benign())) {
+        || result.isOftenHarmless()) {
       return "note";
     }
     return (result.confidence() == Confidence.PROVED || result.confidence() == Confidence.PREDICTED)

@@ -1,7 +1,7 @@
 package dev.redflag.report.session;
 
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,10 +1,6 @@
 package dev.redflag.report.text;
 
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.RowRace;
-import dev.redflag.analysis.scan.Candidate;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,14 +35,12 @@ public record Description(
     }
   }
 
-  /** Describes a result. A new family of results is added here. */
   public static Description of(Result result) {
-    return switch (result.family()) {
-      case FAILURE -> FailureText.describe((Failure) result, FailureText::replayCommand);
-      case ROWS -> RowText.describe((RowRace) result);
-      case FINDING -> FindingText.describe((Finding) result);
-      case CANDIDATE -> ScanText.describe((Candidate) result);
-    };
+    return result.match(
+        FindingText::describe,
+        failure -> FailureText.describe(failure, FailureText::replayCommand),
+        RowText::describe,
+        ScanText::describe);
   }
 
   /** Returns the sentences of the body, without its verbatim paragraphs. */

@@ -2,7 +2,7 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Run;
@@ -231,12 +231,16 @@ public final class FailureText {
     if (failure.schedule() == null) {
       return "No schedule file was written.";
     }
-    return (failure.replayable() ? "Replay: " : "Replay (it may not reproduce): ")
-        + commands.apply(failure);
+    return replayLabel(failure) + " " + commands.apply(failure);
+  }
+
+  /** Returns the words that precede the command that replays a failure. */
+  public static String replayLabel(Failure failure) {
+    return failure.replayable() ? "Replay:" : "Replay (it may not reproduce):";
   }
 
   /** Returns the way to replay a failure if the command that found it is not known. */
-  static String replayCommand(Failure failure) {
+  public static String replayCommand(Failure failure) {
     String file = String.valueOf(failure.schedule());
     String path = file.contains(" ") ? '"' + file + '"' : file;
     return failure.test() == null

@@ -1,7 +1,6 @@
 package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Advice;
-import dev.redflag.analysis.finding.CoarseWarnings;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Explanation;
 import dev.redflag.analysis.finding.Finding;

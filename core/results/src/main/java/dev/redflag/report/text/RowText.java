@@ -2,8 +2,8 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.finding.Remark;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;

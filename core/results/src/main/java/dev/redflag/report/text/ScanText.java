@@ -1,8 +1,8 @@
 package dev.redflag.report.text;
 
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Candidate.Trait;
 import dev.redflag.analysis.finding.Frames;
-import dev.redflag.analysis.scan.Candidate;
-import dev.redflag.analysis.scan.Candidate.Trait;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;

@@ -2,6 +2,7 @@ package dev.redflag.report.text;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.text.Plural;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ public final class StopText {
 
   /** Returns the words for the end of one search. They follow "stopped". */
   public static String of(ExploredTest test) {
-    String reason = test.reason();
+    Reason reason = test.reason();
     String detail = reason == null ? "" : " (" + reason + ")";
     return switch (test.stopped()) {
       case FAILURE -> "at a failure" + detail;

@@ -20,7 +20,7 @@ class EvidenceTest {
                         "a signal",
                         List.of(i == 0 ? "a.B.leave(B.java:9)" : "a.B.take(B.java:3)")))
             .toList();
-    return new Evidence(List.of(), steps, null, null, null)
+    return new Evidence(List.of(), steps, null, null, null, Evidence.Status.NONE)
         .foldedSteps().stream().map(Map.Entry::getKey).toList();
   }
 

@@ -133,7 +133,10 @@ class ExplanationTest {
             Samples.race(
                 "a.B.f", Samples.access(true, SITE, "one"), Samples.access(true, SITE, "two")),
             1);
-    Evidence evidence = Evidence.NONE.withOutcome(Evidence.CONFIRMED + "both threads met.", null);
+    Evidence evidence =
+        Evidence.NONE
+            .withOutcome("Confirmed: in a steered run, both threads met.", null)
+            .withStatus(Evidence.Status.CONFIRMED);
     assertThat(Explanation.details(observed.withContext(observed.context().withEvidence(evidence))))
         .last()
         .asString()

@@ -2,10 +2,11 @@ package dev.redflag.analysis.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.rows.Rehearsals;
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.analysis.Races;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -146,6 +146,7 @@ class BaselineTest {
         List.of(),
         false,
         Failure.Names.NONE,
+        null,
         null);
   }
 }

@@ -2,7 +2,8 @@ package dev.redflag.report.html;
 
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.RaceClass;
@@ -11,7 +12,6 @@ import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
-import dev.redflag.analysis.scan.Candidate;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.Samples;
 import dev.redflag.report.source.SourceRoots;
@@ -97,6 +97,7 @@ final class DeepSample {
             List.of(),
             false,
             Failure.Names.NONE,
+            null,
             null);
     ExploredTest test =
         new ExploredTest("a.T#t", 3, 2, 0, 40, ExploredTest.Stopped.FAILURE, null, null, null);

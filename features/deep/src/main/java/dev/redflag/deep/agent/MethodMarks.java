@@ -2,7 +2,7 @@ package dev.redflag.deep.agent;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.context.ClassRoles;
-import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.instrument.tests.TestFrameworkWeaver;
 import dev.redflag.repeat.record.TestLog;

@@ -1,5 +1,6 @@
 package dev.redflag.deep.agent;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.tests.TestTracker;
 import dev.redflag.runtime.hook.SwitchListener;
 import dev.redflag.runtime.thread.Prefixes;
@@ -41,8 +42,7 @@ final class Overlaps implements SwitchListener {
   }
 
   private static boolean servesRequest() {
-    return Stream.of(Thread.currentThread().getStackTrace())
-        .anyMatch(frame -> SERVERS.match(frame.getClassName()));
+    return CallStack.contains(frame -> SERVERS.match(frame.getClassName()));
   }
 
   /** A servlet filter does not count, because it returns after the test has its response. */

@@ -1,5 +1,6 @@
 package dev.redflag.deep.frameworks;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.frameworks.adapter.FrameworkAdapter;
@@ -13,7 +14,7 @@ import dev.redflag.agent.mode.frameworks.testng.TestNgNode;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestTracker;
-import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.text.TestNames;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -208,7 +209,7 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
     listener.onSelected(
         String.valueOf(Reflective.call(description, "getDisplayName")),
         BuildListeners.parameters());
-    String[] test = ExploredTest.methodOf(Junit4Node.nameOf(description)).split("#", 2);
+    String[] test = TestNames.methodOf(Junit4Node.nameOf(description)).split("#", 2);
     if (test.length == 2 && load(test[0]) != null) {
       listener.onSelected(test[1] + '(' + test[0] + ')', BuildListeners.parameters());
     }
@@ -284,7 +285,7 @@ public final class TestOrigins implements FrameworkAdapter.Factory {
   }
 
   private static Set<Limit> limitsOfRunner() {
-    return StackWalker.getInstance().walk(frames -> frames.anyMatch(TestOrigins::maySkip))
+    return CallStack.contains(TestOrigins::maySkip)
         ? EnumSet.noneOf(Limit.class)
         : EnumSet.of(Limit.UNSKIPPABLE);
   }

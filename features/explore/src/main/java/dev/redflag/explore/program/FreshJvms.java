@@ -2,7 +2,8 @@ package dev.redflag.explore.program;
 
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.search.Lessons;
 import dev.redflag.explore.search.Limits;
 import dev.redflag.explore.search.SearchListener;
@@ -26,7 +27,7 @@ final class FreshJvms {
   /** The number of schedules if the user has set no limit, because each takes a second or more. */
   private static final int SCHEDULES = 40;
 
-  private static final String REASON = "each schedule needed a new JVM";
+  private static final Reason REASON = Reason.of("each schedule needed a new JVM");
 
   private final Investigation.Workers workers;
   private final SearchListener listener;
@@ -65,7 +66,8 @@ final class FreshJvms {
       if (lessons.schedules() == 0 && suspect != null && hasPassed) {
         String message = suspect.schedules().get(0).failure().message();
         return SearchResult.notExplored(
-            first.test().test(), "it cannot be repeated, even in a new JVM (" + message + ")");
+            first.test().test(),
+            Reason.of("it cannot be repeated, even in a new JVM (" + message + ")"));
       }
       SearchResult total = add(before, result, millis(first));
       before = total.test();

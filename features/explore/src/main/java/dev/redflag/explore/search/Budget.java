@@ -3,6 +3,7 @@ package dev.redflag.explore.search;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.InitializerTimes;
@@ -174,9 +175,11 @@ final class Budget {
             stop.reason(),
             outside,
             null);
-    String cause = stop.reason() == null ? "" : ", because " + stop.reason();
+    Reason cause = stop.reason();
     return completed > 0
         ? test
-        : test.stoppedBy(Stopped.NOT_EXPLORED, ExploredTest.NONE_ENDED + cause);
+        : test.stoppedBy(
+            Stopped.NOT_EXPLORED,
+            cause == null ? Reason.NONE_ENDED_IN_TIME : Reason.noneEnded(cause));
   }
 }

@@ -1,8 +1,8 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;

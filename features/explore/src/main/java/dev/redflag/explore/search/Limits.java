@@ -1,7 +1,7 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.model.Dice;
 import java.util.List;
 import java.util.Set;

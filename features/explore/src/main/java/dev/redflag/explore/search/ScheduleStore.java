@@ -1,8 +1,8 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.agent.output.RunNotices;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.run.Notice;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,8 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public record SearchResult(
     @Nullable Lessons lessons) {
 
   /** Returns the result of a search that has run no schedule. */
-  public static SearchResult notExplored(String test, String reason) {
+  public static SearchResult notExplored(String test, Reason reason) {
     return new SearchResult(
         ExploredTest.notExplored(test, reason),
         List.of(),

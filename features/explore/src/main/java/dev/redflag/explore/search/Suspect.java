@@ -1,6 +1,6 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.redflag.explore.search;
 
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.hook.ConstantHashes;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
@@ -10,9 +10,11 @@ import dev.redflag.explore.story.Diagnosis;
 import dev.redflag.explore.story.Failures;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,9 @@ final class Triage {
 
   /** By id, the suspected failures that a later schedule may prove or refute. */
   private final Map<String, Failure> doubtful = new LinkedHashMap<>();
+
+  /** The ids of those in which threads only sleep. */
+  private final Set<String> sleeping = new HashSet<>();
 
   private final Map<String, String> raceSchedules = new HashMap<>();
   private @Nullable Suspect suspect;
@@ -80,7 +85,7 @@ final class Triage {
   /** Notes an ordinary schedule that has passed, before the experience does. */
   void onPassed(Plan plan, Outcome outcome) {
     if (experience.passes() == 0) {
-      doubtful.values().removeIf(failure -> failure.notes().contains(Doubt.SLEEPS.note));
+      doubtful.keySet().removeAll(sleeping);
     }
     Ending.Hang wait = outcome.trace().longWait();
     if (wait != null) {
@@ -114,6 +119,9 @@ final class Triage {
         && !doubtful.containsKey(failure.id())) {
       doubtful.put(
           failure.id(), suspected(Verifier.scheduleOf(plan, outcome, failure), doubt.note));
+      if (doubt == Doubt.SLEEPS) {
+        sleeping.add(failure.id());
+      }
     }
   }
 

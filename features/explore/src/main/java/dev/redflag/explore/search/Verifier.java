@@ -1,6 +1,6 @@
 package dev.redflag.explore.search;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.hook.ConstantHashes;
 import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;

@@ -1,6 +1,6 @@
 package dev.redflag.explore.story;
 
-import dev.redflag.analysis.explore.Failure.Kind;
+import dev.redflag.analysis.finding.Failure.Kind;
 import dev.redflag.analysis.finding.FindingId;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.NormalizedNames;

@@ -1,8 +1,7 @@
 package dev.redflag.explore.story;
 
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
-import dev.redflag.analysis.explore.Failure.Need;
+import dev.redflag.analysis.finding.Failure;
+import dev.redflag.analysis.finding.Failure.Need;
 import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;
@@ -11,6 +10,7 @@ import dev.redflag.explore.runtime.schedule.Trace.EarlyWakeUp;
 import dev.redflag.explore.runtime.strategy.WakeUp;
 import dev.redflag.report.text.FailureText;
 import dev.redflag.runtime.mode.replay.Operation;
+import dev.redflag.text.TestNames;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -62,7 +62,7 @@ public final class Failures {
     if (fix != null) {
       notes.add(Failure.FIX + fix + ".");
     }
-    String method = ExploredTest.methodOf(subject);
+    String method = TestNames.methodOf(subject);
     return new Failure(
         diagnosis.id(),
         diagnosis.kind(),
@@ -86,7 +86,8 @@ public final class Failures {
             subject.contains("#") ? null : subject,
             null,
             method.equals(subject) ? null : Diagnosis.of(method, outcome).id()),
-        late == null ? null : late.margin(names));
+        late == null ? null : late.margin(names),
+        fix);
   }
 
   /** Returns a sentence that says where the last threads of an abandoned schedule were. */

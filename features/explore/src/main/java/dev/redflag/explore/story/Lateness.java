@@ -1,6 +1,6 @@
 package dev.redflag.explore.story;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.model.Decision;
 import dev.redflag.explore.runtime.model.Point;
 import dev.redflag.explore.runtime.model.Wait;

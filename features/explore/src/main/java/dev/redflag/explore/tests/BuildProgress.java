@@ -1,7 +1,7 @@
 package dev.redflag.explore.tests;
 
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.explore.worker.Supervisor;
 import dev.redflag.report.text.FailureText;

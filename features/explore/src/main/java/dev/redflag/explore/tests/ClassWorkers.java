@@ -4,6 +4,7 @@ import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -44,7 +45,7 @@ final class ClassWorkers {
   private final List<Run> reports = new ArrayList<>();
 
   /** By class, why a worker cannot set it up. */
-  private final Map<String, String> refusals = new HashMap<>();
+  private final Map<String, Reason> refusals = new HashMap<>();
 
   /** The methods whose invocations have other arguments in each JVM. */
   private final Set<String> byPosition = new HashSet<>();
@@ -165,7 +166,7 @@ final class ClassWorkers {
 
   private SearchResult searchOnce(Job job, Limits limits) throws IOException {
     TestId id = job.test.id();
-    String refusal = refusals.get(TestId.classOf(id.name()));
+    Reason refusal = refusals.get(TestId.classOf(id.name()));
     if (refusal != null) {
       return SearchResult.notExplored(id.name(), refusal);
     }
@@ -182,7 +183,8 @@ final class ClassWorkers {
       reply = ask(job, limits);
     }
     if (reply.state() == Reply.State.SET_UP_FAILED) {
-      refusals.put(TestId.classOf(id.name()), String.valueOf(reply.search().test().reason()));
+      refusals.put(
+          TestId.classOf(id.name()), Objects.requireNonNull(reply.search().test().reason()));
     }
     if (reply.state() != Reply.State.DONE
         && !(results.options().repetition() && reply.search().test().hasFailedInWorker())) {
@@ -202,7 +204,7 @@ final class ClassWorkers {
     ExploredTest test = reply.search().test();
     return !test.isExplored()
         && reply.refused() == null
-        && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
+        && !test.has(Reason.Cause.NO_SECOND_THREAD)
         && !supervisor.isOverdue();
   }
 

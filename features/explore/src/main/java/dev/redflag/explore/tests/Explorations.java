@@ -11,13 +11,15 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.search.Limits;
 import dev.redflag.explore.worker.Investigation;
 import dev.redflag.explore.worker.Results;
 import dev.redflag.explore.worker.Supervisor;
+import dev.redflag.text.TestNames;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 /** Explores the tests of a test JVM one at a time, within their limits, and reports the results. */
 final class Explorations {
 
-  static final String DID_NOT_PASS = "its ordinary run did not pass";
+  static final Reason DID_NOT_PASS = Reason.of("its ordinary run did not pass");
 
   private static final int SCHEDULES_OF_MARKED_TEST = 1_000;
   private static final int SCHEDULES_IN_SUITE = 100;
@@ -117,7 +119,7 @@ final class Explorations {
       String who =
           options.supported() ? "the tests of " + test.id().className() : "tests with @Explore";
       RunNotices.add(Notice.Kind.WARNING, who + " run only once, because " + unsupported + ".");
-      return notExplored(test, unsupported);
+      return notExplored(test, Reason.of(unsupported));
     }
     return explore(test, workers.investigation(test, context, hasPassed), stillAlive);
   }
@@ -129,7 +131,7 @@ final class Explorations {
       boolean isLimited = options.totalMillis() > 0;
       long left = isLimited ? options.totalMillis() - spentMillis : 0;
       if (isLimited && left < MIN_SEARCH_MILLIS) {
-        return notExplored(test, ExploredTest.OUT_OF_TIME);
+        return notExplored(test, Reason.OUT_OF_TIME);
       }
       long start = System.nanoTime();
       progress.onStart(test.id().name(), left);
@@ -153,7 +155,7 @@ final class Explorations {
     }
   }
 
-  private Explored notExplored(FoundTest test, String reason) {
+  private Explored notExplored(FoundTest test, Reason reason) {
     ExploredTest entry = ExploredTest.notExplored(test.id().name(), reason);
     return new Explored(
         test, results.addQuietly(entry.withDisplayName(test.displayName())), List.of(), null);
@@ -200,7 +202,8 @@ final class Explorations {
       return explored;
     }
     ExploredTest broken =
-        entry.stoppedBy(Stopped.NOT_EXPLORED, "it fails under every schedule that was tried");
+        entry.stoppedBy(
+            Stopped.NOT_EXPLORED, Reason.of("it fails under every schedule that was tried"));
     Exploration result =
         Exploration.of(broken, exploration.seed(), List.of(), exploration.raceSchedules());
     return new Explored(
@@ -225,7 +228,7 @@ final class Explorations {
     String method = explored.test().id().method();
     List<Finding> failing =
         results.report(
-            explored.findings(), test -> ExploredTest.methodOf(test).equals(method) ? name : test);
+            explored.findings(), test -> TestNames.methodOf(test).equals(method) ? name : test);
     if (!failing.isEmpty()) {
       results.log().save();
     }

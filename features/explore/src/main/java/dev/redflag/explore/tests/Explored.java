@@ -3,7 +3,8 @@ package dev.redflag.explore.tests;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.explore.worker.Investigation;
 import java.util.List;
@@ -27,8 +28,6 @@ record Explored(
   /** Returns false if a worker that runs this test before another one may fail or hang. */
   boolean canRunInWorker() {
     ExploredTest entry = exploration.tests().get(0);
-    return entry.distinct() > 0
-        || entry.isOutOfTime()
-        || ExploredTest.NO_SECOND_THREAD.equals(entry.reason());
+    return entry.distinct() > 0 || entry.isOutOfTime() || entry.has(Reason.Cause.NO_SECOND_THREAD);
   }
 }

@@ -8,6 +8,7 @@ import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.runtime.schedule.Turns;
@@ -91,15 +92,16 @@ public final class InPlaceTests extends ControlledTests {
     if (missed == null) {
       return Addition.NONE;
     }
-    String reason;
+    Reason reason;
 
     if (Explorations.isExcluded(missed, options)) {
-      reason = ExploredTest.EXCLUDED;
+      reason = Reason.EXCLUDED;
     } else if (result != Result.SUCCESSFUL) {
       reason = Explorations.DID_NOT_PASS;
 
     } else {
-      reason = "the option in-place needs tests of JUnit or TestNG that run one at a time";
+      reason =
+          Reason.of("the option in-place needs tests of JUnit or TestNG that run one at a time");
       RunNotices.add(
           Notice.Kind.WARNING,
           "the tests of "

@@ -2,10 +2,9 @@ package dev.redflag.explore.tests;
 
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestNode;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.explore.TestPath;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.runtime.schedule.Turns;
 import dev.redflag.explore.search.CapturedOutput;
@@ -13,6 +12,7 @@ import dev.redflag.explore.search.FileReplay;
 import dev.redflag.explore.search.Forcing;
 import dev.redflag.explore.worker.ControlledJvm;
 import dev.redflag.runtime.thread.OwnPackages;
+import dev.redflag.text.TestNames;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class ReplayedTests extends ControlledTests {
     }
     Stream<String> methods =
         Stream.concat(
-            paths.stream().map(TestPath::method), Stream.of(ExploredTest.methodOf(replayed)));
+            paths.stream().map(TestPath::method), Stream.of(TestNames.methodOf(replayed)));
     if (method == null) {
       // A suite, an enclosing class or a superclass may contain the test.
       return !isSuite(type)

@@ -8,6 +8,7 @@ import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
 import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.worker.Results;
 import dev.redflag.repeat.guard.Guard;
@@ -161,22 +162,22 @@ public final class TestExplorer implements TestExtension {
 
   private @Nullable Explored exploreLate(
       FoundTest test, TestCase execution, Result result, @Nullable ThreadUse use) {
-    String reason;
+    Reason reason;
 
     if (use == null && !test.isMarked()) {
       return null;
     } else if (isExcluded(test)) {
-      reason = ExploredTest.EXCLUDED;
+      reason = Reason.EXCLUDED;
     } else if (result == Result.ABORTED
         || (result == Result.FAILED && !test.isMarked() && !execution.contacts.usedThread)) {
       reason = Explorations.DID_NOT_PASS;
     } else if (use != null && !test.isMarked() && !execution.contacts.usedThread) {
-      reason = ExploredTest.NO_SECOND_THREAD;
+      reason = Reason.NO_SECOND_THREAD;
     } else if (isStopped(test)) {
-      reason = "Redflag has refused one of its effects";
+      reason = Reason.of("Redflag has refused one of its effects");
     } else if (!test.isMarked()
         && !contextOf(test.id().name()).canRepeat(test.node().prerequisites())) {
-      reason = "it depends on a test that a worker JVM cannot repeat";
+      reason = Reason.of("it depends on a test that a worker JVM cannot repeat");
     } else {
       Explored explored =
           explorations()

@@ -2,8 +2,8 @@ package dev.redflag.explore.tests;
 
 import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.TestFailures;
-import dev.redflag.analysis.explore.Failure;
 import dev.redflag.analysis.explore.TestPath;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.runtime.hook.FailureHooks;
 import dev.redflag.explore.runtime.schedule.Ending;
 import dev.redflag.explore.runtime.schedule.Outcome;

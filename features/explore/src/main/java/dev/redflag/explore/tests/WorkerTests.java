@@ -4,7 +4,7 @@ import dev.redflag.agent.output.StandardError;
 import dev.redflag.agent.tests.FoundTest;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestNode;
-import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.explore.runtime.schedule.Schedules;
 import dev.redflag.explore.search.CapturedOutput;
 import dev.redflag.explore.tests.ControlledTests.Admission;
@@ -95,10 +95,12 @@ public final class WorkerTests extends ControlledTests {
     // A later failure may be that of another test, or of one method's arguments.
     Reply.State state =
         (failure != null && !hasSeenTest) ? Reply.State.SET_UP_FAILED : Reply.State.NOT_REACHED;
-    String reason =
+    Reason reason =
         failure == null
-            ? "a worker JVM did not reach it"
-            : ExploredTest.FAILED_IN_WORKER + " (" + describe(failure) + ")";
+            ? Reason.of("a worker JVM did not reach it")
+            : new Reason(
+                Reason.Cause.FAILED_IN_WORKER,
+                "its class failed in a worker JVM (" + describe(failure) + ")");
     while (wanted().className().equals(runningClass)) {
       answer(current -> channel.refuse(current, state, wanted().name(), reason));
     }

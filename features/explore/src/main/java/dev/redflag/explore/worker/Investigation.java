@@ -5,7 +5,8 @@ import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.explore.search.Limits;
 import dev.redflag.explore.search.ScheduleStore;
@@ -216,12 +217,14 @@ public final class Investigation {
         undecided = judgement == Judgement.ASK_TEST_JVM ? suspect : null;
         yield entry.stoppedBy(
             Stopped.NOT_EXPLORED,
-            "it passes only in the test JVM, so it may need an earlier test, or real time"
-                + message);
+            Reason.of(
+                "it passes only in the test JVM, so it may need an earlier test, or real time"
+                    + message));
       }
       case FAILS -> fail(suspect, confirmed, entry);
       case NOT_REPEATABLE ->
-          entry.stoppedBy(Stopped.NOT_EXPLORED, "it cannot be repeated in one JVM" + message);
+          entry.stoppedBy(
+              Stopped.NOT_EXPLORED, Reason.of("it cannot be repeated in one JVM" + message));
       case SUSPECTED -> {
         String why =
             isOverdue()
@@ -233,7 +236,7 @@ public final class Investigation {
                 .asSuspected(why + ", so this does not fail the run."));
         yield entry.stoppedBy(
             facts.contains(Fact.MAY_RESTART) ? Stopped.TIME : Stopped.FAILURE,
-            "a suspected failure");
+            Reason.of("a suspected failure"));
       }
       case CONFIRM -> throw new IllegalStateException("the schedule has been replayed");
     };

@@ -1,6 +1,6 @@
 package dev.redflag.explore.worker;
 
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.search.SearchResult;
 import dev.redflag.repeat.record.Effect;
 import org.jspecify.annotations.Nullable;

@@ -9,8 +9,9 @@ import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.explore.ScheduleFile;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -119,7 +120,7 @@ public final class Results {
     } catch (IOException | RuntimeException | LinkageError e) {
       RunNotices.add(Notice.Kind.INCOMPLETE, "the exploration of " + name + " failed: " + e + ".");
       return Exploration.of(
-          ExploredTest.notExplored(name, "its exploration failed: " + e),
+          ExploredTest.notExplored(name, Reason.of("its exploration failed: " + e)),
           seed,
           List.of(),
           Map.of());
@@ -134,7 +135,7 @@ public final class Results {
   public Exploration add(Exploration exploration) {
     ExploredTest test = exploration.tests().get(0);
     if (!test.isExplored()
-        && !ExploredTest.NO_SECOND_THREAD.equals(test.reason())
+        && !test.has(Reason.Cause.NO_SECOND_THREAD)
         && !test.isOutOfTime()
         && !(options().repetition()
             && test.hasFailedInWorker())) { // The launcher explores that test in place.
@@ -167,7 +168,8 @@ public final class Results {
     } else if (result.difference() != null) {
       RunNotices.add(Notice.Kind.WARNING, result.difference());
       test =
-          test.stoppedBy(ExploredTest.Stopped.NOT_EXPLORED, "the replay differs from the schedule");
+          test.stoppedBy(
+              ExploredTest.Stopped.NOT_EXPLORED, Reason.of("the replay differs from the schedule"));
     }
     log().add(Exploration.of(test, file.seed(), Stream.ofNullable(failure).toList(), Map.of()));
     return new FileReplay.Result(test, failure, result.error(), result.difference());
@@ -176,7 +178,11 @@ public final class Results {
   /** Takes over a worker's notices, and returns those of its findings that no worker had before. */
   public synchronized List<Finding> takeNew(Run ofWorker) {
     for (Notice notice : ofWorker.notices()) {
-      if (Set.of(Notice.Kind.WARNING, Notice.Kind.HINT, Notice.Kind.INCOMPLETE)
+      if (Set.of(
+              Notice.Kind.WARNING,
+              Notice.Kind.UNSUPPORTED,
+              Notice.Kind.HINT,
+              Notice.Kind.INCOMPLETE)
           .contains(notice.kind())) {
         RunNotices.add(notice.kind(), notice.text());
       }
@@ -205,7 +211,7 @@ public final class Results {
     if (log().hasExplored() || options().worker()) {
       return;
     }
-    String noneEnded = log().whyNoneEnded().orElse(null);
+    Reason noneEnded = log().whyNoneEnded().orElse(null);
     if (options().replay() != null) {
       RunNotices.nothingChecked(
           "the schedule in '" + options().replay() + "' could not be replayed.");
@@ -213,7 +219,7 @@ public final class Results {
       RunNotices.nothingChecked(
           "the total time ended before any test was explored. It includes the start of each worker JVM,"
               + " so raise the option total, or run fewer test JVMs at once.");
-    } else if (ExploredTest.needsMoreTime(noneEnded)) {
+    } else if (noneEnded != null && noneEnded.needsMoreTime()) {
       RunNotices.nothingChecked(
           "no schedule ended in time. Give the search a longer limit with the option for, or give the code less work.");
     } else if (noneEnded != null) {

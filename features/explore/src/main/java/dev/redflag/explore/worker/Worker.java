@@ -4,8 +4,9 @@ import com.google.gson.Gson;
 import dev.redflag.agent.options.Option;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.file.ProcessTree;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Worker implements OtherJvm {
   /** The reason for a test that a worker has not reached in time. */
-  private static final String SET_UP_TOO_LONG =
-      "its set-up took more than two minutes in a worker JVM";
+  private static final Reason SET_UP_TOO_LONG =
+      Reason.of("its set-up took more than two minutes in a worker JVM");
 
   /** The exit status of a worker in which Redflag has failed. */
   public static final int INTERNAL_ERROR = 70;
@@ -138,7 +139,8 @@ public final class Worker implements OtherJvm {
       if (!isClosed) {
         throw e;
       }
-      SearchResult result = SearchResult.notExplored(name, "the run ended during its search");
+      SearchResult result =
+          SearchResult.notExplored(name, Reason.of("the run ended during its search"));
       return new Reply(request.number(), Reply.State.DONE, result, null, 0);
     }
   }
@@ -162,12 +164,16 @@ public final class Worker implements OtherJvm {
     }
     if (alive && supervisor.isOverdue()) {
       SearchResult result =
-          last == null ? SearchResult.notExplored(name, ExploredTest.OUT_OF_TIME) : last.search();
-      ExploredTest test =
-          result.test().stoppedBy(result.test().stopped(), ExploredTest.OUT_OF_TIME);
+          last == null ? SearchResult.notExplored(name, Reason.OUT_OF_TIME) : last.search();
+      ExploredTest test = result.test().stoppedBy(result.test().stopped(), Reason.OUT_OF_TIME);
       return new Reply(request.number(), Reply.State.DONE, result.endedWith(test, false), null, 0);
     }
-    String why = alive ? null : ExploredTest.JVM_ENDED + process.exitValue() + endOfLog();
+    Reason why =
+        alive
+            ? null
+            : new Reason(
+                Reason.Cause.WORKER_DIED,
+                "its JVM ended with status " + process.exitValue() + endOfLog());
     SearchResult result = unfinished(name, last, request, why);
     if (!alive
         && !isClosed
@@ -182,7 +188,7 @@ public final class Worker implements OtherJvm {
   }
 
   private static SearchResult unfinished(
-      String name, @Nullable Reply last, Request request, @Nullable String why) {
+      String name, @Nullable Reply last, Request request, @Nullable Reason why) {
     if (last == null) {
 
       return SearchResult.notExplored(name, why == null ? SET_UP_TOO_LONG : why);
@@ -209,7 +215,7 @@ public final class Worker implements OtherJvm {
             keepsReason
                 ? test
                 : test.stoppedBy(
-                    test.stopped(), why == null ? "its last schedule did not end" : why),
+                    test.stopped(), why == null ? Reason.of("its last schedule did not end") : why),
             why != null && test.isExplored());
   }
 

@@ -4,10 +4,10 @@ import com.google.gson.Gson;
 import dev.redflag.agent.lifecycle.Guarded;
 import dev.redflag.agent.lifecycle.OwnThread;
 import dev.redflag.agent.output.ExplorationLog;
-import dev.redflag.analysis.explore.ExploredTest;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.explore.ScheduleFile;
 import dev.redflag.analysis.file.WholeFile;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.explore.search.Explorer;
 import dev.redflag.explore.search.FileReplay;
@@ -109,7 +109,7 @@ public final class WorkerChannel {
 
   /** Runs the search or the replay of a request, and answers it. */
   public void serve(Request request, Subject subject) throws IOException {
-    SearchResult start = SearchResult.notExplored(subject.name(), ExploredTest.NONE_ENDED);
+    SearchResult start = SearchResult.notExplored(subject.name(), Reason.NONE_ENDED_IN_TIME);
     reply(request, State.RUNNING, start, null);
     Limits limits = request.limits();
     if (limits != null) {
@@ -131,7 +131,7 @@ public final class WorkerChannel {
   }
 
   /** Answers a request whose test cannot be reached. */
-  public void refuse(Request request, State why, String test, String reason) {
+  public void refuse(Request request, State why, String test, Reason reason) {
     reply(request, why, SearchResult.notExplored(test, reason), null);
   }
 
@@ -161,7 +161,7 @@ public final class WorkerChannel {
               : new Reply(
                   request.number(),
                   State.DONE,
-                  SearchResult.notExplored(result.test().test(), refused.clause()),
+                  SearchResult.notExplored(result.test().test(), Reason.of(refused.clause())),
                   null,
                   races,
                   refused);

@@ -10,6 +10,7 @@ import dev.redflag.agent.output.RunNotices;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.ExploredTest.Stopped;
+import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Run;
@@ -56,7 +57,7 @@ class SearchTest {
   @Test
   void aTestWithOneThreadIsNotExplored() {
     assertThat(new ScriptedSubject("rw").search(limits(9, true, 0), directory).test().reason())
-        .isEqualTo(ExploredTest.NO_SECOND_THREAD);
+        .isEqualTo(Reason.NO_SECOND_THREAD);
   }
 
   @Test
@@ -164,7 +165,7 @@ class SearchTest {
     for (int i = 1; i < allowed; i++) {
       assertThat(budget.onDoubtful(Doubt.WORKS, outcome(ENDLESS), true)).isNull();
     }
-    assertThat(budget.onDoubtful(Doubt.WORKS, outcome(ENDLESS), true).reason())
+    assertThat(budget.onDoubtful(Doubt.WORKS, outcome(ENDLESS), true).reason().text())
         .contains("may never end", "the option for");
   }
 
@@ -189,11 +190,11 @@ class SearchTest {
       stop = budget.onAbandoned(outcome(new Ending.Abandoned("calls that did not return")));
     }
 
-    String reason = budget.entry("Main", stop).reason();
+    String reason = budget.entry("Main", stop).reason().text();
 
-    assertThat(reason).contains(ExploredTest.NONE_ENDED, "calls that did not return");
-    assertThat(ExploredTest.needsMoreTime(reason)).isFalse();
-    assertThat(ExploredTest.needsMoreTime(budget.entry("Main", Stop.TIME).reason())).isTrue();
+    assertThat(reason).contains(Reason.NONE_ENDED_IN_TIME.text(), "calls that did not return");
+    assertThat(budget.entry("Main", stop).needsMoreTime()).isFalse();
+    assertThat(budget.entry("Main", Stop.TIME).needsMoreTime()).isTrue();
   }
 
   @Test

@@ -5,7 +5,7 @@ import static dev.redflag.explore.search.ScriptedSubject.thrown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.explore.Failure;
+import dev.redflag.analysis.finding.Failure;
 import dev.redflag.explore.search.Limits;
 import dev.redflag.explore.search.ScheduleStore;
 import dev.redflag.explore.search.ScriptedSubject;
@@ -97,7 +97,7 @@ class InvestigationTest {
     Exploration result =
         investigation(failing(from, Integer.MAX_VALUE), true, false).run(limits(30, true, 0), 1);
     assertThat(result.failures()).isEmpty();
-    assertThat(result.tests().get(0).reason()).startsWith(reason);
+    assertThat(result.tests().get(0).reason().text()).startsWith(reason);
   }
 
   @Test

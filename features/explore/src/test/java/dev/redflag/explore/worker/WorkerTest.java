@@ -44,6 +44,6 @@ class WorkerTest {
             .test();
 
     assertThat(result.isExplored()).isFalse();
-    assertThat(result.reason()).isEqualTo("the run ended during its search");
+    assertThat(result.reason().text()).isEqualTo("the run ended during its search");
   }
 }

@@ -2,9 +2,9 @@ package dev.redflag.production.caper;
 
 import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.transform.ClassDump;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.HookAccess;
 import dev.redflag.instrument.cache.ClassCache;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.instrument.config.Coverage;
 import dev.redflag.instrument.reflect.HiddenClassWeaver;
@@ -193,7 +193,7 @@ final class CaperTransformer implements ClassFileTransformer, HiddenClasses.Weav
   /** A class is left as it is. */
   void giveUp(String className, String reason) {
     try {
-      coverage.untouched(className, reason);
+      coverage.failed(className, reason);
       shareEverything(className + " could not be instrumented");
     } catch (Throwable again) { // no memory, no stack
       Escape.shareEverything();

@@ -1,9 +1,9 @@
 package dev.redflag.production.datacollider;
 
 import dev.redflag.agent.context.CodeLocation;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.production.aim.Suspects;
 import dev.redflag.runtime.memory.Memory;

@@ -1,6 +1,6 @@
 package dev.redflag.production.datacollider;
 
-import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.production.runtime.sampling.ConflictExcuse;
 import dev.redflag.runtime.race.RaceRecord;
 import java.lang.instrument.Instrumentation;

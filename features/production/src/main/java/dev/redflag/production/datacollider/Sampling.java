@@ -338,7 +338,7 @@ final class Sampling implements SiteSelector {
   @Override
   public synchronized void refused(String className, String reason) {
     if (refused.add(className)) {
-      coverage.untouched(className, reason);
+      coverage.failed(className, reason);
       named.reportRefusal(className, reason);
     }
   }

@@ -1,8 +1,8 @@
 package dev.redflag.production.reweave;
 
 import dev.redflag.agent.boot.AgentLoader;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.agent.transform.OtherAgents;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.production.instrument.sampling.AccessSite;
 import dev.redflag.production.instrument.sampling.SiteWeaver;
 import dev.redflag.production.runtime.sampling.Sandbox;

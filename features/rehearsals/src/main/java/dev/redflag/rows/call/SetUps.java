@@ -1,5 +1,6 @@
 package dev.redflag.rows.call;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.twins.shared.CodeRoles;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,8 +21,7 @@ final class SetUps {
   /** Returns true if the test's framework has called such a method in the current thread. */
   static boolean isRunning(CodeRoles roles) {
     // Only the outermost method counts, because a test may call a helper of any name.
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(
+    return CallStack.walk(
             frames ->
                 frames
                     .filter(frame -> roles.isTest(frame.getClassName()))

@@ -1,6 +1,6 @@
 package dev.redflag.rows.jdbc;
 
-import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.finding.RowPattern;
 import dev.redflag.text.Plural;
 import java.sql.SQLException;
 import java.util.ArrayList;

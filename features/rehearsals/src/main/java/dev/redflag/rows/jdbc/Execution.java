@@ -1,6 +1,6 @@
 package dev.redflag.rows.jdbc;
 
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.rows.jdbc.PausePoints.Place;
 import dev.redflag.twins.shared.Hidden;
 import java.sql.ResultSet;

@@ -1,5 +1,6 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.lifecycle.Debugger;
 import dev.redflag.runtime.thread.Prefixes;
 import dev.redflag.runtime.thread.Threads;
@@ -310,14 +311,11 @@ public final class JdbcGate {
   }
 
   private static boolean isInsideDriver() {
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(
-            frames ->
-                frames.anyMatch(
-                    frame ->
-                        Driver.class.isAssignableFrom(frame.getDeclaringClass())
-                            || (Connection.class.isAssignableFrom(frame.getDeclaringClass())
-                                && frame.getMethodName().matches("<init>|isValid"))));
+    return CallStack.contains(
+        frame ->
+            Driver.class.isAssignableFrom(frame.getDeclaringClass())
+                || (Connection.class.isAssignableFrom(frame.getDeclaringClass())
+                    && frame.getMethodName().matches("<init>|isValid")));
   }
 
   private static boolean isLent(Loan loan, Object receiver) {
@@ -360,13 +358,7 @@ public final class JdbcGate {
   }
 
   static boolean isOnStack(Pattern method) {
-    return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames.anyMatch(
-                    frame ->
-                        method
-                            .matcher(frame.getClassName() + '.' + frame.getMethodName())
-                            .matches()));
+    return CallStack.contains(
+        frame -> method.matcher(frame.getClassName() + '.' + frame.getMethodName()).matches());
   }
 }

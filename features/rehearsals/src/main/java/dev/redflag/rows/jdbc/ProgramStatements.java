@@ -1,5 +1,6 @@
 package dev.redflag.rows.jdbc;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.twins.shared.Hidden;
@@ -152,15 +153,14 @@ final class ProgramStatements {
 
   /** A pool checks a connection with such queries, and a driver starts no transaction for them. */
   private static boolean isDriversOwnQuery() {
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(
-            frames ->
-                frames
-                    .limit(DRIVER_FRAMES)
-                    .anyMatch(
-                        frame ->
-                            Connection.class.isAssignableFrom(frame.getDeclaringClass())
-                                && OWN_QUERIES.contains(frame.getMethodName())));
+    return CallStack.walk(
+        frames ->
+            frames
+                .limit(DRIVER_FRAMES)
+                .anyMatch(
+                    frame ->
+                        Connection.class.isAssignableFrom(frame.getDeclaringClass())
+                            && OWN_QUERIES.contains(frame.getMethodName())));
   }
 
   /** Returns true if the driver knows that a connection has no transaction on the server. */

@@ -1,7 +1,7 @@
 package dev.redflag.rows.jdbc;
 
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.redflag.rows.jdbc;
 
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
+import dev.redflag.analysis.finding.RowPattern;
+import dev.redflag.analysis.finding.RowRace;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.redflag.rows.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.finding.RowPattern;
 import java.redflag.RowHook;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

@@ -2,7 +2,7 @@ package dev.redflag.rows.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.finding.RowPattern;
 import dev.redflag.testkit.mariadb.MariaDbServer;
 import java.io.IOException;
 import java.nio.file.Path;

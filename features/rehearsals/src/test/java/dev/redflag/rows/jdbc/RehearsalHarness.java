@@ -2,7 +2,7 @@ package dev.redflag.rows.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.redflag.analysis.rows.RowPattern;
+import dev.redflag.analysis.finding.RowPattern;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

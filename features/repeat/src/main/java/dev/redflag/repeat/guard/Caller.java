@@ -1,10 +1,10 @@
 package dev.redflag.repeat.guard;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** On whose behalf a thread has an effect. The nearest frame outside the JDK decides. */
 enum Caller {
@@ -69,8 +69,7 @@ enum Caller {
   }
 
   static Caller ofCurrentThread() {
-    List<String> stack =
-        Stream.of(new Throwable().getStackTrace()).map(StackTraceElement::getClassName).toList();
+    List<String> stack = CallStack.trace().stream().map(StackTraceElement::getClassName).toList();
     boolean isInDocker = false;
     for (String name : stack) {
       // A Docker client works for whoever calls it.

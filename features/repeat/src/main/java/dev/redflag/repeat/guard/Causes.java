@@ -1,9 +1,9 @@
 package dev.redflag.repeat.guard;
 
 import dev.redflag.agent.tests.TestId;
-import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
+import dev.redflag.text.TestNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ public final class Causes {
     if (work != null && work.source() == Work.Source.TASK) {
       causes.add(work.test()); // The test may have ended before its task.
     }
-    causes.forEach(cause -> names.add(ExploredTest.methodOf(cause.name())));
+    causes.forEach(cause -> names.add(TestNames.methodOf(cause.name())));
     return names;
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.repeat.guard;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.TestExtension;
@@ -150,7 +151,7 @@ public final class Guard implements TestObserver, EffectListener {
     }
     if (isRepeating) {
       refusals.add(effect);
-      for (StackTraceElement frame : new Throwable().getStackTrace()) {
+      for (StackTraceElement frame : CallStack.trace()) {
         if (frame.getMethodName().equals("<clinit>")) {
           unusable.put(frame.getClassName(), effect);
         }

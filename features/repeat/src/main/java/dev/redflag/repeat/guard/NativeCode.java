@@ -1,11 +1,11 @@
 package dev.redflag.repeat.guard;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.Prefixes;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The native code whose effects are known. */
 final class NativeCode {
@@ -66,7 +66,7 @@ final class NativeCode {
 
   /** Returns the class for which the current thread looks up a library or a function. */
   static String user() {
-    return Stream.of(new Throwable().getStackTrace())
+    return CallStack.trace().stream()
         .map(StackTraceElement::getClassName)
         .filter(name -> !LINKERS.match(name) && !OwnPackages.contains(name))
         .findFirst()

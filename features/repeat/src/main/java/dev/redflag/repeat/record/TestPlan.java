@@ -3,9 +3,9 @@ package dev.redflag.repeat.record;
 import com.google.gson.Gson;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.TestId;
-import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.repeat.launch.TestSelection;
+import dev.redflag.text.TestNames;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -65,7 +65,7 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
 
   /** Returns the name of a test without what distinguishes its variants, in one line. */
   public static String keyOf(String test) {
-    return Printable.wellFormed(ExploredTest.methodOf(test)).replaceAll("[\\t\\r\\n]", " ");
+    return Printable.wellFormed(TestNames.methodOf(test)).replaceAll("[\\t\\r\\n]", " ");
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.redflag.twins.roots;
 
-import dev.redflag.agent.transform.CodeOrigin;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ClassRecords;

@@ -1,5 +1,6 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.thread.OwnPackages;
@@ -295,7 +296,6 @@ final class Meetings {
   }
 
   private static boolean isInInitializer() {
-    return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+    return CallStack.contains(CallStack::isInitializer);
   }
 }

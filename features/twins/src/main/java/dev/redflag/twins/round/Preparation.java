@@ -1,5 +1,6 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.runtime.mode.twins.TwinSites;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceScreen;
@@ -63,8 +64,8 @@ final class Preparation {
 
   /** No second thread could follow into a class initializer, or into the start of a container. */
   private boolean isInConstructorOfTest() {
-    List<StackWalker.StackFrame> frames = StackWalker.getInstance().walk(Stream::toList);
-    return frames.stream().noneMatch(frame -> frame.getMethodName().equals("<clinit>"))
+    List<StackWalker.StackFrame> frames = CallStack.walk(Stream::toList);
+    return frames.stream().noneMatch(CallStack::isInitializer)
         && frames.stream()
             .anyMatch(
                 frame ->

@@ -1,5 +1,6 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.runtime.thread.Prefixes;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +30,8 @@ final class SessionTurns {
    * initializer.
    */
   static boolean maySwitch() {
-    return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames.noneMatch(
-                    frame ->
-                        PERSISTENCE.match(frame.getClassName())
-                            || frame.getMethodName().equals("<clinit>")));
+    return !CallStack.contains(
+        frame -> PERSISTENCE.match(frame.getClassName()) || CallStack.isInitializer(frame));
   }
 
   synchronized void take() {

@@ -1,5 +1,6 @@
 package dev.redflag.twins.round;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -52,9 +53,7 @@ final class Waits {
     Thread.State state = thread.getState();
     List<StackTraceElement> stack = List.of(thread.getStackTrace());
     Kind kind =
-        isInAgent(thread)
-            ? Kind.OTHER
-            : kindOf(state, stack, List.of(Thread.currentThread().getStackTrace()), roles::isMain);
+        isInAgent(thread) ? Kind.OTHER : kindOf(state, stack, CallStack.trace(), roles::isMain);
     if (last == Kind.ROW_LOCK && executesStatement(stack)) {
       kind = last; // Only some moments of a retry show its exception.
     }

@@ -1,10 +1,10 @@
 package dev.redflag.twins.shared;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,7 @@ public final class Hidden {
 
   /** Returns the name of the class that has asked for the hidden work. */
   private static String callerName() {
-    return Stream.of(new Throwable().getStackTrace())
+    return CallStack.trace().stream()
         .map(StackTraceElement::getClassName)
         .filter(name -> !name.equals(Hidden.class.getName()))
         .findFirst()

@@ -91,7 +91,7 @@ class ExploredRealIT {
   private static List<String> failedOrdinaryRuns(Run run) {
     return Stream.concat(
             run.exploration().tests().stream()
-                .filter(test -> ORDINARY_FAILURE.equals(test.reason()))
+                .filter(test -> ORDINARY_FAILURE.equals(String.valueOf(test.reason())))
                 .map(ExploredTest::test),
             run.notices().stream()
                 .map(notice -> notice.text().split(" failed in its ordinary run", 2))

@@ -1,12 +1,12 @@
 package dev.redflag.agent.mode.full;
 
 import dev.redflag.agent.output.RunNotices;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.happensbefore.Row;
 import dev.redflag.happensbefore.RuleSet;
 import dev.redflag.happensbefore.RuleVersions;
 import dev.redflag.instrument.cache.ClassCache;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.jdk.OwnRules;
 import dev.redflag.instrument.jdk.RuleTargets;
 import dev.redflag.text.Excerpt;

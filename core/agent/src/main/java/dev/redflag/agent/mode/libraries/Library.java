@@ -22,9 +22,6 @@ public enum Library {
   MYBATIS("MyBatis", "org.mybatis:mybatis", "3.5"),
   POSTGRESQL("the driver of PostgreSQL", "org.postgresql:postgresql", "42.2");
 
-  /** Precedes the name of a library in the reason why a test or a method is not checked. */
-  public static final String UNSUPPORTED = "Redflag does not support this version of ";
-
   private final String title;
 
   /** The group and the artifact in a Maven repository. */
@@ -40,13 +37,13 @@ public enum Library {
   }
 
   /** Adds the one line of this JVM about a release that lacks a field or a method. */
-  void reportUnsupported() {
+  public void reportUnsupported() {
     RunNotices.add(
-        Notice.Kind.WARNING, unsupported() + ", and leaves out what needs its private names.");
+        Notice.Kind.UNSUPPORTED, unsupported() + ", and leaves out what needs its private names.");
   }
 
   /** Returns the clause for a release that lacks a field. */
   public String unsupported() {
-    return UNSUPPORTED + title;
+    return "Redflag does not support this version of " + title;
   }
 }

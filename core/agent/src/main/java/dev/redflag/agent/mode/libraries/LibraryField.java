@@ -146,6 +146,7 @@ public enum LibraryField {
   public Object require(Object holder) {
     Object value = of(holder);
     if (value == null) {
+      library.reportUnsupported();
       throw new LinkageError(library.unsupported());
     }
     return value;

@@ -1,5 +1,6 @@
 package dev.redflag.agent.mode.frameworks.junit4;
 
+import dev.redflag.agent.context.CallStack;
 import dev.redflag.agent.mode.frameworks.adapter.BuildListeners;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.mode.libraries.LibraryField;
@@ -11,7 +12,7 @@ import dev.redflag.agent.tests.TestAnnotations;
 import dev.redflag.agent.tests.TestId;
 import dev.redflag.agent.tests.TestIds;
 import dev.redflag.agent.tests.TestNode;
-import dev.redflag.analysis.explore.ExploredTest;
+import dev.redflag.text.TestNames;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@code Description} of JUnit 4. */
@@ -63,7 +63,7 @@ public record Junit4Node(Object source) implements TestNode {
   public static TestId idOf(TestIds ids, String test) {
     String className = TestId.classOf(test);
     String name = className + "#" + test.substring(test.indexOf('#') + 1);
-    String method = ExploredTest.methodOf(name);
+    String method = TestNames.methodOf(name);
     String variant = name.substring(method.length());
     String label = Labels.of(variant, ids.notes.getOrDefault(className + variant, ""));
     return new TestId(
@@ -92,11 +92,10 @@ public record Junit4Node(Object source) implements TestNode {
   @Override
   public @Nullable String whyUnsupported() {
     boolean repeatable =
-        Stream.of(new Throwable().getStackTrace())
-            .anyMatch(
-                frame ->
-                    frame.getMethodName().equals("runLeaf")
-                        || frame.getClassName().equals("junit.framework.TestResult"));
+        CallStack.contains(
+            frame ->
+                frame.getMethodName().equals("runLeaf")
+                    || frame.getClassName().equals("junit.framework.TestResult"));
     return (repeatable && testClass() != null)
         ? null
         : "the runner " + runnerOf(testClass()) + " is not supported";

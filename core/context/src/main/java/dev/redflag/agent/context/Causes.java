@@ -9,6 +9,7 @@ import static dev.redflag.runtime.site.AccessShape.NEW;
 import static dev.redflag.runtime.site.AccessShape.UPDATE;
 
 import dev.redflag.analysis.finding.Advice;
+import dev.redflag.analysis.finding.Classifier;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext;
@@ -73,7 +74,12 @@ final class Causes {
               .context()
               .withEvidence(
                   new Evidence(
-                      seen.witness(), seen.steps(), KEEP_LOCAL, seen.note(), seen.harm())));
+                      seen.witness(),
+                      seen.steps(),
+                      KEEP_LOCAL,
+                      seen.note(),
+                      seen.harm(),
+                      seen.status())));
     } else if (!finding.kind().isRace()) {
       return finding;
     } else if (finding.context().origin() != Origin.PROJECT) {
@@ -161,7 +167,7 @@ final class Causes {
     if (finding.raceClass() != RaceClass.UNSAFE_PUBLICATION
         || site == null
         || site.field() == null
-        || !String.valueOf(finding.reason()).startsWith("the write publishes")) {
+        || !Classifier.restsOnDeclaredType(race)) {
       return finding;
     }
     PublishedValues values = new PublishedValues(new ProgramCode(classes::classFile), site.field());

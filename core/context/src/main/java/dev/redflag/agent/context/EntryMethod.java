@@ -28,8 +28,7 @@ public record EntryMethod(String name, boolean isInCommit) {
   public static EntryMethod ofCurrentThread(Namer namer, Predicate<StackFrame> isCaller) {
     Predicate<StackFrame> isMain =
         frame -> namer.nameOf(frame.getDeclaringClass(), frame.getMethodName()) != null;
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(frames -> find(frames.filter(outsideAdvice(isMain)), namer, isCaller));
+    return CallStack.walk(frames -> find(frames.filter(outsideAdvice(isMain)), namer, isCaller));
   }
 
   /**

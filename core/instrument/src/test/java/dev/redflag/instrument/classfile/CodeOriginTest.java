@@ -1,4 +1,4 @@
-package dev.redflag.agent.transform;
+package dev.redflag.instrument.classfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

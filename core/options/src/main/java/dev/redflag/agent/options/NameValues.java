@@ -38,7 +38,7 @@ final class NameValues {
       return name;
     }
     String message = "option 'detector' is '" + Excerpt.of(name) + "', but " + Excerpt.of(problem);
-    if (problem.startsWith("must be one of")) {
+    if (!DetectorCatalog.isKnown(name)) {
       List<String> names = new ArrayList<>(List.of(DetectorCatalog.names()));
       names.addAll(PRODUCTION_DETECTORS);
       message += ", " + String.join(", ", PRODUCTION_DETECTORS) + Spelling.hint(name, names);

@@ -1,12 +1,11 @@
-package dev.redflag.analysis.explore;
+package dev.redflag.analysis.finding;
 
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingId;
-import dev.redflag.analysis.finding.NameKind;
-import dev.redflag.analysis.finding.Result;
 import dev.redflag.text.Keyed;
+import dev.redflag.text.TestNames;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param suspected whether the failure is too uncertain to fail the run
  * @param names the other names of the failure and of what failed
  * @param margin the shortest stall with which the failure was seen, if it needs one
+ * @param fix the repair as a clause, which one of the notes states as a sentence
  */
+@NullMarked
 public record Failure(
     String id,
     Kind kind,
@@ -44,7 +45,8 @@ public record Failure(
     List<String> notes,
     boolean suspected,
     Names names,
-    @Nullable Margin margin)
+    @Nullable Margin margin,
+    @Nullable String fix)
     implements Result {
   /** The start of a note that says how to repair the failure. */
   public static final String FIX = "Fix: ";
@@ -175,12 +177,17 @@ public record Failure(
         notes,
         suspected,
         names,
-        margin);
+        margin,
+        fix);
   }
 
   @Override
-  public Family family() {
-    return Family.FAILURE;
+  public <T> T match(
+      Function<Finding, T> finding,
+      Function<Failure, T> failure,
+      Function<RowRace, T> rows,
+      Function<Candidate, T> candidate) {
+    return failure.apply(this);
   }
 
   @Override
@@ -199,15 +206,6 @@ public record Failure(
   }
 
   @Override
-  public @Nullable String fix() {
-    return notes.stream()
-        .filter(note -> note.startsWith(FIX) && note.endsWith("."))
-        .map(note -> note.substring(FIX.length(), note.length() - 1))
-        .findFirst()
-        .orElse(null);
-  }
-
-  @Override
   public List<String> tests() {
     return test == null ? List.of() : List.of(test);
   }
@@ -221,7 +219,7 @@ public record Failure(
   @Override
   public List<BaselineLine> baselineLines() {
     String subject = subject();
-    String comment = (subject == null ? "" : ExploredTest.methodOf(subject) + ": ") + message;
+    String comment = (subject == null ? "" : TestNames.methodOf(subject) + ": ") + message;
     return suspected
         ? List.of()
         : List.of(new BaselineLine(NameKind.FINDING, baselineId(), comment));

@@ -1,9 +1,9 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.agent.transform.CodeOrigin;
 import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.instrument.classfile.ClassFiles;
+import dev.redflag.instrument.classfile.CodeOrigin;
 import java.lang.instrument.Instrumentation;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;

@@ -1,7 +1,7 @@
 package dev.redflag.agent.context;
 
 import dev.redflag.agent.options.BuildLayout;
-import dev.redflag.agent.transform.HookTransformer;
+import dev.redflag.instrument.config.Dependencies;
 import dev.redflag.instrument.config.Scope;
 import dev.redflag.runtime.work.ToolPackages;
 import java.lang.ref.WeakReference;
@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a class is main code, test code, a framework or a dependency. Thread-safe. */
-public final class ClassRoles implements HookTransformer.Dependencies {
+public final class ClassRoles implements Dependencies {
   /** What a class outside the JDK is to the project. */
   public enum ClassRole {
     MAIN,

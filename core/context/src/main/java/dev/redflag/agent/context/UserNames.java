@@ -90,7 +90,8 @@ record UserNames(ProgramClasses classes) {
             .toList(),
         textOrNull(e.fix()),
         e.note(),
-        e.harm());
+        e.harm(),
+        e.status());
   }
 
   /** If only a generated frame is known, its class still says where the access was. */

@@ -1,19 +1,11 @@
-package dev.redflag.analysis.scan;
+package dev.redflag.analysis.finding;
 
-import dev.redflag.analysis.finding.Advice;
-import dev.redflag.analysis.finding.Elements;
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingId;
-import dev.redflag.analysis.finding.Frames;
-import dev.redflag.analysis.finding.NameKind;
-import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.rows.RowPattern;
-import dev.redflag.analysis.rows.RowRace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param suppression the id of the suppression that covers it
  * @param provedBy the id of a finding on the same variable
  */
+@NullMarked
 public record Candidate(
     String variable,
     @Nullable String object,
@@ -151,7 +144,7 @@ public record Candidate(
   }
 
   /** Returns this candidate with the finding that proves it, if any, and with that one's advice. */
-  Candidate withProof(@Nullable Finding finding) {
+  public Candidate withProof(@Nullable Finding finding) {
     return finding == null
         ? withStatus(suppression, null)
         : with(Advice.of(finding), suppression, finding.id());
@@ -160,7 +153,7 @@ public record Candidate(
   /**
    * Returns true if a rehearsal of a method on the way to this counter lost an update of its table.
    */
-  boolean isProvedBy(RowRace race) {
+  public boolean isProvedBy(RowRace race) {
     return race.isProved()
         && race.pattern() == RowPattern.LOST_UPDATE
         && write.table != null
@@ -176,7 +169,7 @@ public record Candidate(
   }
 
   /** Returns true if a finding is a proved race on this variable, or on the object in it. */
-  boolean isProvedBy(Finding finding) {
+  public boolean isProvedBy(Finding finding) {
     if (!finding.kind().isRace() || finding.confidence() != Finding.Confidence.PROVED) {
       return false;
     } else if (finding.kind() == Finding.Kind.FIELD || finding.kind() == Finding.Kind.STATIC) {
@@ -194,8 +187,12 @@ public record Candidate(
   }
 
   @Override
-  public Family family() {
-    return Family.CANDIDATE;
+  public <T> T match(
+      Function<Finding, T> finding,
+      Function<Failure, T> failure,
+      Function<RowRace, T> rows,
+      Function<Candidate, T> candidate) {
+    return candidate.apply(this);
   }
 
   @Override

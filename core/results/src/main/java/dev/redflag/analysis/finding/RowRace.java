@@ -1,13 +1,10 @@
-package dev.redflag.analysis.rows;
+package dev.redflag.analysis.finding;
 
-import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.FindingId;
-import dev.redflag.analysis.finding.NameKind;
-import dev.redflag.analysis.finding.Printable;
-import dev.redflag.analysis.finding.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubt why the race is only suspected, as a clause; null if it is proved
  * @param suppression the id of the suppression that covers it, or {@code baseline}
  */
+@NullMarked
 public record RowRace(
     String method,
     String table,
@@ -98,8 +96,12 @@ public record RowRace(
   }
 
   @Override
-  public Family family() {
-    return Family.ROWS;
+  public <T> T match(
+      Function<Finding, T> finding,
+      Function<Failure, T> failure,
+      Function<RowRace, T> rows,
+      Function<Candidate, T> candidate) {
+    return rows.apply(this);
   }
 
   @Override

@@ -1,6 +1,6 @@
-package dev.redflag.agent.transform;
+package dev.redflag.instrument.classfile;
 
-import dev.redflag.agent.boot.AgentLoader;
+import dev.redflag.runtime.thread.OwnPackages;
 import java.lang.instrument.Instrumentation;
 import org.objectweb.asm.ClassReader;
 
@@ -57,7 +57,7 @@ public final class CodeOrigin {
   public static boolean isProgram(Class<?> c) {
     ClassLoader loader = c.getClassLoader();
     return loader != null
-        && !(loader instanceof AgentLoader)
+        && !OwnPackages.isAgent(loader.getClass().getName())
         && !isJdk(c.getName().replace('.', '/'), c.getModule(), loader);
   }
 }

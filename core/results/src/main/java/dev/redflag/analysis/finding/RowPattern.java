@@ -1,8 +1,10 @@
-package dev.redflag.analysis.rows;
+package dev.redflag.analysis.finding;
 
 import dev.redflag.text.Keyed;
+import org.jspecify.annotations.NullMarked;
 
 /** How two overlapping calls differ from two calls in turn. */
+@NullMarked
 public enum RowPattern implements Keyed {
   EXTRA_ROW(
       "both calls check the data before either has inserted its row",
