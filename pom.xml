@@ -98,8 +98,7 @@
     <java-sarif.version>2.0</java-sarif.version>
     <commons-io.version>2.22.0</commons-io.version>
     <gson.version>2.15.0</gson.version>
-    <!-- The extension must link with JUnit 5, and the tests run their samples on these jars and on JUnit 6. -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <h2.version>2.6.260</h2.version>
@@ -186,7 +185,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>

@@ -79,7 +79,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -124,7 +124,7 @@
                 <artifactItem><groupId>junit</groupId><artifactId>junit</artifactId><version>4.11</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.hamcrest</groupId><artifactId>hamcrest-core</artifactId><version>1.3</version><outputDirectory>${frameworks}/junit4-old</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.4.2</version><outputDirectory>${frameworks}/junit5-old</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>6.1.3</version><outputDirectory>${frameworks}/junit6</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>${junit.version}</version><outputDirectory>${frameworks}/junit6</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>6.14.3</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.beust</groupId><artifactId>jcommander</artifactId><version>1.72</version><outputDirectory>${frameworks}/testng6</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.testng</groupId><artifactId>testng</artifactId><version>7.13.0</version><outputDirectory>${frameworks}/testng7</outputDirectory></artifactItem>

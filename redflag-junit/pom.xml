@@ -13,6 +13,11 @@
   <name>Redflag for JUnit</name>
   <description>Fails the JUnit test that causes a data race, in a JVM that runs with Redflag's agent.</description>
 
+  <properties>
+    <!-- The extension must link with JUnit 5 too. -->
+    <junit.version>5.14.5</junit.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.platform</groupId>

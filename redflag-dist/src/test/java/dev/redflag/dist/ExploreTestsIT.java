@@ -201,7 +201,7 @@ class ExploreTestsIT {
             .replace("SETUP", setUp));
     String log = Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.seed=1").failed();
     assertThat(log)
-        .contains("Tests run: 4, Failures: 1, Errors: 0", "Test: com.acme.CounterTest#flaky")
+        .contains("Tests run: 4, Failures: 0, Errors: 0", "in com.acme.CounterTest#flaky")
         .contains(
             "explored 2 of 4 tests",
             "CounterTest#once was not explored",

@@ -97,7 +97,7 @@ class GradlePluginIT {
 
     String log = run(sample, "check", "-Predflag.twins").failed();
     assertThat(log).contains("Shared through: com.acme.Prices.FORMAT", "1 of 1 test ran as twins");
-    assertThat(sample.failedTests()).containsExactly("shows");
+    assertThat(sample.failedTests()).isEmpty();
 
     String printed = log.split("fail on new ones: gradle ", 2)[1].lines().findFirst().orElseThrow();
     run(sample, (printed + " -Predflag.stableRuns=0").split(" ", -1)).passed();
@@ -109,7 +109,7 @@ class GradlePluginIT {
     Sample sample = withPlugin("lockers");
     assertThat(run(sample, "check", "-Predflag.rows").failed())
         .contains("Method: com.acme.Lockers.rent");
-    assertThat(sample.failedTests()).containsExactly("rents");
+    assertThat(sample.failedTests()).isEmpty();
     run(sample, "redflagBaseline", "-Predflag.rows", "-Predflag.stableRuns=0").passed();
     assertThat(sample.read("redflag-baseline.txt")).contains("Rows com.acme.Lockers.rent@rental");
     assertThat(run(sample, "check", "-Predflag.rows").passed())

@@ -109,6 +109,7 @@ class StacksIT {
         checkRaces("cucumber", "-Dcucumber.filter.name=correct.*", "-Dcucumber.filter.name=racy.*");
 
     assertNotTwinned(sample, "cucumber", "-Dcucumber.filter.name=correct.*");
+    assertBaselineCovers(sample, "-Dcucumber.filter.name=racy.*");
   }
 
   @Test
@@ -118,6 +119,7 @@ class StacksIT {
     assertThat(sample.read("target/surefire-reports/shop.QuoteSpec.txt"))
         .containsPattern("racy quotes\\(QuoteSpec.groovy:\\d");
     assertNotTwinned(sample, "spock", "-Dtest=TicketSpec");
+    assertBaselineCovers(sample, "-Dtest=QuoteSpec");
   }
 
   @Test
@@ -131,6 +133,7 @@ class StacksIT {
         .extracting(type -> type.name() + " " + type.synchronizes())
         .containsExactly("shop.Quotes false", "shop.Seats true", "shop.Tickets true");
     assertNotTwinned(sample, "kotest", "-Dtest=TicketTest");
+    assertBaselineCovers(sample, "-Dtest=QuoteTest");
   }
 
   @Test
@@ -181,6 +184,16 @@ class StacksIT {
       throws IOException {
     assertThat(Maven.run(sample, "verify", tests, TWINS).failed())
         .contains("the test engine " + engine + " is not supported", "no test ran as twins");
+  }
+
+  private static void assertBaselineCovers(Sample sample, String tests) throws IOException {
+    assertThat(
+            Maven.run(sample, "verify", "redflag:baseline", tests, "-Dredflag.stableRuns=1")
+                .passed())
+        .contains("the baseline is stable")
+        .containsPattern("reruns finished [1-9]");
+    assertThat(sample.read("redflag-baseline.txt")).contains(".served");
+    assertPasses(Maven.run(sample, "verify", tests));
   }
 
   private static String explore(Sample sample, String test) throws IOException {
