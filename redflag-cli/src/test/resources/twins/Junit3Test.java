@@ -24,6 +24,6 @@ public class Junit3Test extends junit.framework.TestCase {
   }
 
   public void testThrows() {
-    assertEquals("twin 1", Twin.nameOr("twin 1"));
+    assertEquals(false, Thread.currentThread().getName().equals("twin 2"));
   }
 }

@@ -31,7 +31,7 @@ public class TestNgTest {
 
   @Test
   public void testThrows() {
-    assertEquals("twin 1", Twin.nameOr("twin 1"));
+    assertEquals(false, Thread.currentThread().getName().equals("twin 2"));
   }
 
   @Test(expectedExceptions = IllegalStateException.class)

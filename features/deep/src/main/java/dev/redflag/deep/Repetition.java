@@ -236,7 +236,16 @@ final class Repetition implements AutoCloseable {
   /** A test may start for as long as one that depends on it. */
   private Map<String, Long> withPrerequisites() {
     Map<String, Long> all = tests();
-    tests()
+    // In place, no worker can repeat the sequential tests whose state a concurrent one needs.
+    if (isInPlace) {
+      lastStarts.forEach(
+          (task, time) ->
+              task.type.tests.keySet().stream()
+                  .filter(
+                      test -> !origin.threaded.contains(test) && !origin.leftOut.containsKey(test))
+                  .forEach(test -> all.merge(test, time, Math::max)));
+    }
+    Map.copyOf(all)
         .forEach(
             (test, time) ->
                 origin
