@@ -791,7 +791,7 @@ class DeepRunTest {
     execute(Map.of(Option.TWINS, "false"));
 
     assertThat(answer)
-        .contains(Reason.NONE_ENDED_IN_TIME, "larger total")
+        .contains(Reason.NONE_ENDED_IN_TIME.text(), "larger total")
         .doesNotContain("More time would not");
   }
 

@@ -171,6 +171,10 @@ public final class DeepLaunch {
     Verdict verdict = ordinary.attached() == 0 ? Verdict.NOTHING_CHECKED : Verdict.of(run, policy);
     int status = commandStatus == 0 ? ExitStatus.of(verdict, chosen.exitCode()) : commandStatus;
     String reason = commandStatus == 0 ? verdict.reason(run, policy) : "the command failed";
+    if (status == 0 && !isWritten) {
+      status = ExitStatus.WRONG_USE;
+      reason = LaunchResult.UNWRITTEN;
+    }
     System.err.println(
         answer.text()
             + "Redflag report: "
@@ -178,6 +182,6 @@ public final class DeepLaunch {
             + "\n"
             + new RunText(run, policy).summaryAfter(answer, Plural.of(ordinary.attached(), "JVM"))
             + (status == 0 ? "" : "; exit status " + status + " because " + reason));
-    return (status == 0 && !isWritten) ? ExitStatus.WRONG_USE : status;
+    return status;
   }
 }

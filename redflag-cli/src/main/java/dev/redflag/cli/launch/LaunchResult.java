@@ -21,6 +21,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record LaunchResult(
     Options options, Run run, Verdict verdict, int jvms, int programStatus, boolean isWritten) {
+  static final String UNWRITTEN = "a report could not be written";
+
   /** Returns the program's status if it failed, and otherwise the status of the verdict. */
   int status() {
     if (programFailed()) {
@@ -56,7 +58,7 @@ record LaunchResult(
                 + status()
                 + " because "
                 + (failsOnlyForReport()
-                    ? "a report could not be written"
+                    ? UNWRITTEN
                     : verdict.reason(run, options.reporting().policy()));
     return findings
         + (needsSummary(text) ? summary(text) : "")
