@@ -207,7 +207,7 @@ class GuardIT {
     assertThat(run(project, plain, "check", "twins=true").failed())
         .contains("com.acme.Tickets.last");
     assertThat(run(project, plain, "check", "explore=true", "inPlace=true", "for=1s").passed())
-        .contains("explored 1 of 8 tests");
+        .contains("explored 2 of 8 tests");
 
     // A printed command runs only its own tests, each of them once in full.
     Map<String, Integer> expected = effectsOn(project);
@@ -287,7 +287,7 @@ class GuardIT {
         import java.sql.*;
         public class Uploads {
           static {
-            try { Files.createDirectories(Path.of("uploads")); new ProcessBuilder("sh", "-c", "echo ran >> hooks.log").start().waitFor(); }
+            try { Files.createDirectories(Path.of("uploads")); }
             catch (Exception e) { throw new IllegalStateException(e); }
           }
           static final String URL = "jdbc:h2:./fresh/db;DB_CLOSE_DELAY=-1;INIT=create table if not exists seen as select 0 n";
@@ -448,7 +448,9 @@ class GuardIT {
     assertThat(project.run("deep").passed())
         .contains("they depend on a test that is not repeated: OrdersTest#clears");
     project.run("check", "twins=true");
-    assertThat(project.calls()).containsExactly("scratch");
+    assertThat(project.calls())
+        .as("one call in each ordinary run")
+        .containsExactly("scratch", "scratch");
     assertThat(countOrders(project)).isEqualTo(3);
   }
 }
