@@ -344,7 +344,7 @@ class AnswerTest {
 
   @Test
   void anUnsupportedLibraryIsNamed() {
-    Run run = runWith().withNotice(Notice.Kind.WARNING, Library.MYBATIS.unsupported() + ".");
+    Run run = runWith().withNotice(Notice.Kind.UNSUPPORTED, Library.MYBATIS.unsupported() + ".");
     assertThat(new Answer(run, FailurePolicy.ALL, GUESS).text(List.of()))
         .containsSubsequence("Not checked:", "this version of MyBatis");
   }

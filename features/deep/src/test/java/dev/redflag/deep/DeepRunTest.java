@@ -678,6 +678,7 @@ class DeepRunTest {
     passed("A#a", 0);
     String reason = isFault ? Library.MOCKITO.unsupported() : "it is excluded";
     outcome = test -> "NOT_TWINNED\tA#a\t" + reason + "\nPASSED\tA#a\t1 0";
+    reported = isFault ? NOTHING.withNotice(Notice.Kind.UNSUPPORTED, reason + ".") : NOTHING;
 
     Run run = execute(Map.of());
 
