@@ -53,6 +53,7 @@ class MainTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "|a command is missing",
         "walk|walk",

@@ -283,6 +283,7 @@ class ReplayCommandTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "--detector quick TRACE|'--detector' is 'quick', but must be one of fasttrack",
         "--detector litehb TRACE|detector 'litehb' needs the option '--pair'",

@@ -17,12 +17,23 @@ import org.junit.jupiter.api.Test;
 
 /** No behavior depends on the wording of one of Redflag's messages. */
 class WordingTest {
-  /** The files that must recognize words: those of stored reports, the JVM and libraries. */
+  /** The files that must recognize words: those of stored files, the JVM and libraries. */
   private static final Set<String> READERS =
-      Set.of("OldSentences", "Accuracy", "CompilerDirectives", "Outside", "Database");
+      Set.of(
+          "OldSentences",
+          "Accuracy",
+          "CompilerDirectives",
+          "Outside",
+          "Database",
+          "InitializationSteps",
+          "UnmodelledMethods");
 
   private static final String WORDS = "\"[^\"\\n]*\\b[A-Za-z]+ [a-z]{2,}\\b[^\"\\n]*\"";
-  private static final String COMPARISON = "\\.(?:contains|startsWith|endsWith|equals|indexOf)\\(";
+
+  /** Equality with a constant holds for any wording, so only that with a literal counts. */
+  private static final String COMPARISON =
+      "\\.(?:contains|startsWith|endsWith|indexOf|equals(?=\\(\\s*\"))\\(";
+
   private static final Pattern CONSTANT =
       Pattern.compile("static final String ([A-Z_]+) =\\s*" + WORDS);
 

@@ -39,7 +39,17 @@ final class BlockedThreads {
    *
    * @param sync the lock's shadow; null for a lock that only the JDK takes
    */
-  record Holder(ThreadState thread, String lock, @Nullable SyncObject sync) {}
+  record Holder(ThreadState thread, String lock, @Nullable SyncObject sync, Kind kind) {
+    enum Kind {
+      LOCK,
+      INITIALIZATION,
+      TASK
+    }
+
+    Holder(ThreadState thread, String lock, @Nullable SyncObject sync) {
+      this(thread, lock, sync, Kind.LOCK);
+    }
+  }
 
   /**
    * Who keeps a thread from running.
@@ -96,7 +106,7 @@ final class BlockedThreads {
   }
 
   static boolean isTask(Holder holder) {
-    return holder.lock().equals(TASK);
+    return holder.kind() == Holder.Kind.TASK;
   }
 
   /** Returns the thread that a waiting one joins, or that runs the task whose result it needs. */
@@ -112,7 +122,7 @@ final class BlockedThreads {
       if ((runner instanceof Thread running && idOf(running) == idOf(other.thread))
           || (joined != null
               && joined.getIdentityHashCode() == System.identityHashCode(other.thread))) {
-        holders.add(new Holder(other, TASK, null));
+        holders.add(new Holder(other, TASK, null, Holder.Kind.TASK));
       }
     }
     return new Wait(t.thread.getState() == Thread.State.WAITING ? holders : List.of(), false);

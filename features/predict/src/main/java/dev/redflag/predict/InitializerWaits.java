@@ -145,11 +145,11 @@ final class InitializerWaits {
     for (ThreadState t : threads) {
       List<String> running = t.equals(waiter) ? List.of() : initializersOf(t);
       if (running.contains(name)) {
-        inInitializer.add(new Holder(t, LOCK + name, null));
+        inInitializer.add(new Holder(t, LOCK + name, null, Holder.Kind.INITIALIZATION));
       } else if (!t.equals(waiter)
           && (supertypes.contains(awaitedBy(t))
               || running.stream().anyMatch(supertypes::contains))) {
-        inSupertype.add(new Holder(t, LOCK + name, null));
+        inSupertype.add(new Holder(t, LOCK + name, null, Holder.Kind.INITIALIZATION));
       }
     }
     // A thread claims a class before it initializes the supertypes, and no frame shows that claim.
@@ -179,7 +179,7 @@ final class InitializerWaits {
 
   /** Returns true if what a thread holds is the initialization of a class. */
   static boolean isInitialization(Holder holder) {
-    return holder.lock().startsWith(LOCK);
+    return holder.kind() == Holder.Kind.INITIALIZATION;
   }
 
   /** Returns the part of a holder's stack trace that has led to its class's initializer. */

@@ -232,7 +232,7 @@ public final class MultiRaceDetector extends RepeatedAccesses implements Transit
 
   /** Says that the accesses of a warning may be to different variables, and how to find out. */
   private static void advise(ThreadState t, String setting) {
-    if (!t.prior.accuracy.endsWith(Accuracy.OTHER_PARTS)) {
+    if (!Accuracy.isCoarse(t.prior.accuracy)) {
       t.prior.accuracy += ", and " + Accuracy.OTHER_PARTS;
     }
     if (setting != null) {
