@@ -94,7 +94,11 @@ class CombinationsIT {
             0,
             Integer.getInteger(
                 "corpus.programs", SELECTED.isEmpty() ? PROGRAMS_IN_SLICE : all.size()));
-    return all.stream().filter(p -> slice.contains(p) || p.mainClass().matches(IDIOMS)).toList();
+    return all.stream()
+        .filter(p -> slice.contains(p) || p.mainClass().matches(IDIOMS))
+        // Only a repetition runs twins, and its guard refuses to start a process.
+        .filter(p -> !(features.contains(Feature.TWINS) && p.mainClass().endsWith(".ProcessExit")))
+        .toList();
   }
 
   @Execution(ExecutionMode.CONCURRENT)
