@@ -44,6 +44,22 @@ public class Sharer {
     }
   }
 
+  /** A thread-safe object of the library holds the project's list. */
+  public static class Wrapped {
+    public static void main(String[] args) throws InterruptedException {
+      Helpers.Updater updater = new Helpers.Updater().of(new ArrayList<String>());
+      updater.add("ann");
+      twice(() -> updater.add("ann"));
+    }
+  }
+
+  public static class Cached {
+    public static void main(String[] args) throws InterruptedException {
+      Helpers.Zone zone = new Helpers.Zone();
+      twice(() -> zone.offset());
+    }
+  }
+
   /** No frame of the project is on either stack. */
   public static class Tasks {
     public static void main(String[] args) throws InterruptedException {

@@ -143,4 +143,32 @@ public final class Helpers {
       closed = true;
     }
   }
+
+  /** It is thread-safe, and knows nothing about its target. */
+  public static final class Updater {
+    private final ConcurrentHashMap<String, String> cache = new ConcurrentHashMap<>();
+    private Object target;
+
+    public Updater of(Object other) {
+      target = other;
+      return this;
+    }
+
+    @SuppressWarnings("unchecked")
+    public void add(String text) {
+      ((List<String>) target).add(cache.computeIfAbsent(text, String::strip));
+    }
+  }
+
+  /** It looks immutable, and marks its empty cache with a number other than zero. */
+  public static final class Zone {
+    private int offset = Integer.MIN_VALUE;
+
+    public int offset() {
+      if (offset == Integer.MIN_VALUE) {
+        offset = "Europe".length();
+      }
+      return offset;
+    }
+  }
 }

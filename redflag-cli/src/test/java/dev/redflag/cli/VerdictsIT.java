@@ -168,6 +168,23 @@ class VerdictsIT {
 
   @Tag("full")
   @Test
+  void aThreadSafeObjectPromisesNothingAboutAValueOfUnknownType() throws IOException {
+    Outcome outcome = run(jvm(), "project", classPath, "Sharer$Wrapped");
+    assertThat(outcome.status()).as(outcome.stderr()).isEqualTo(66);
+  }
+
+  @Tag("full")
+  @Test
+  void aLazyGetterOfALibraryIsItsOwnRaceWhateverMarksItAsEmpty() throws IOException {
+    Outcome outcome = run(jvm(), "project", classPath, "Sharer$Cached");
+    assertThat(report().findings())
+        .as(outcome.stderr())
+        .isNotEmpty()
+        .allMatch(Finding::isInDependency);
+  }
+
+  @Tag("full")
+  @Test
   void theStackTraceOfAnotherObjectsAccessIsMarkedAndDecidesNothing() throws IOException {
     Outcome outcome = run(jvm(), "project", classPath, "Sharer$Busy");
     assertThat(report().findings())

@@ -210,7 +210,9 @@ class AdoptionIT {
             .passed();
     assertThat(log)
         .contains(
-            "for at most 60 s", "it explored 1 of 1 tests", "1 of 1 test used a second thread");
+            "for at most 60 s",
+            "exploration finished 1 of 1 test",
+            "1 of 1 test used a second thread");
     String replay =
         log.replaceFirst("(?s).*(-Dredflag.replay=.*?\\.schedule).*", "$1").replace("\"", "");
     assertThat(Maven.run(sample, "verify", replay).failed()).contains("lost update");

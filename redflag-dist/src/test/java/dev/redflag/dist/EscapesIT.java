@@ -176,6 +176,40 @@ class EscapesIT {
   }
 
   @Test
+  void anAttributeIsAnEffectButAShutdownHookCostsNoTestAndALateSecretIsHidden() throws IOException {
+    project.test(
+        """
+        import java.nio.file.attribute.*;
+        class FileTest {
+          @Test void labels() throws Exception { Files.getFileAttributeView(Path.of("ledger.csv"), UserDefinedFileAttributeView.class).write("label", java.nio.ByteBuffer.allocate(1)); Calls.log("label"); }
+          @Test void hides() throws Exception { Files.setAttribute(Path.of("ledger.csv"), "dos:hidden", true); Calls.log("hide"); }
+          @Test void hooks() {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> { try { Files.writeString(Path.of("ledger.csv"), "x", StandardOpenOption.APPEND); } catch (IOException e) { } }));
+            System.setProperty("late.token", "MADE-" + "UP-4711");
+            System.out.println("It is " + System.getProperty("late.token"));
+          }
+          @Test void counts() { Tickets.next(); }
+        }
+        """);
+    project.sample.write("ledger.csv", "");
+
+    assertThat(project.run("deep", "explore=false").failed())
+        .contains(RACE, "4 tests, of which 2 may be repeated", "Twins finished 2 of 2");
+    assertThat(project.calls()).containsOnlyOnce("label", "hide");
+    assertThat(project.sample.read("ledger.csv")).isEqualTo("x");
+    try (Stream<Path> logs =
+        Files.find(
+            project.sample.file(project.output()),
+            9,
+            (file, attributes) -> file.endsWith("repetitions.log"))) {
+      assertThat(logs.findFirst().orElseThrow())
+          .content()
+          .contains("It is ${late.token}")
+          .doesNotContain("MADE-UP");
+    }
+  }
+
+  @Test
   void aWriteThatReachesItsFileLaterIsAnEffect() throws IOException {
     useProperty("java.util.prefs.userRoot", "home");
     project.test(

@@ -57,10 +57,7 @@ class NightlyBuildIT {
         Maven.run(sample, "verify", "-Dredflag.explore", "-Dredflag.total=1h", "-Dredflag.seed=1")
             .failed();
     assertThat(log)
-        .contains(
-            "Redflag: under one schedule of com.acme.CounterTest#counts[1],",
-            "explored 2 of 2 tests",
-            "; 1 failure.");
+        .contains("Test: com.acme.CounterTest#counts[1]", "explored 2 of 2 tests", "; 1 failure.");
     assertThat(sample.read("events.log").lines()).containsExactly("tear-down", "rule");
 
     Distribution.delete(sample.file("target"));
@@ -132,7 +129,7 @@ class NightlyBuildIT {
           @Parameterized.Parameters(name = "{0}") public static Object[] names() { return new Object[] {"<b>"}; }
           @Parameterized.Parameter public String name;
           @org.junit.BeforeClass public static void findsNoReport() {
-            assert !new java.io.File("target/redflag/redflag.json").exists();
+            assert new java.io.File("target/redflag/redflag.json").length() != "an older report".length();
           }
           int n;
           @org.junit.Test public void races() throws Exception { Thread t = new Thread(() -> n++); t.start(); n++; t.join(); }

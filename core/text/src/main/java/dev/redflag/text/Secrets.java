@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -31,10 +32,12 @@ public final class Secrets {
   /** Reports end a long text with this, which may be in the middle of a secret. */
   private static final String CUT = "...";
 
+  private static final String SHARED = "secrets-";
+
   private static final Pattern SECRET_NAME =
       Pattern.compile(
           "token|secret|passw|passphrase|credential|(api|access|private)key|authorization|webhook"
-              + "|(?<![a-z])(keys?|pass|pwd?|pat|auth|cookie|jwt|dsn)(?![a-z])");
+              + "|(?<![a-z])(keys?|pass|pwd?|pat|auth|sshpass|cookie|jwt|dsn)(?![a-z])");
 
   private static final Pattern WORD_START = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 
@@ -74,6 +77,33 @@ public final class Secrets {
       new TreeMap<>(settings).forEach(secrets::collect);
     }
     return secrets;
+  }
+
+  /** Leaves these secrets in a private directory for a launcher, unless the directory has them. */
+  public void shareIn(Path directory) throws IOException {
+    Path file = directory.resolve(SHARED + Integer.toHexString(names.hashCode()));
+    if (!names.isEmpty() && !Files.exists(file)) {
+      Properties all = new Properties();
+      all.putAll(names);
+      try (Writer out = Files.newBufferedWriter(file)) {
+        all.store(out, null);
+      }
+    }
+  }
+
+  /** Adds the secrets that JVMs have left in a directory, and returns this object. */
+  public Secrets withShared(Path directory) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, SHARED + "*")) {
+      for (Path file : files) {
+        Properties all = new Properties();
+        try (BufferedReader in = Files.newBufferedReader(file)) {
+          all.load(in);
+        }
+        all.stringPropertyNames()
+            .forEach(value -> names.putIfAbsent(value, all.getProperty(value)));
+      }
+    }
+    return this;
   }
 
   private void collect(String name, String value) {

@@ -294,7 +294,9 @@ final class Repetition implements AutoCloseable {
       }
       if (log != null) {
         Files.createDirectories(log.resolveSibling("."));
-        Secrets.of(jvm.environment(), jvm.properties()).appendHidden(printed, log);
+        Secrets.of(jvm.environment(), jvm.properties())
+            .withShared(session.path())
+            .appendHidden(printed, log);
       }
     }
   }

@@ -175,6 +175,7 @@ public final class SelectedRun implements AutoCloseable {
                 .formatted(limit / 1_000));
       }
       Run found = run(next, limit, false);
+      printFailures(found);
       // The tests count once. If the user has not asked for a step, only its races matter.
       Run kept = found.withCoverage(Coverage.NONE).withNotices(List.of());
       if (selected.steps.isEmpty()) {

@@ -35,6 +35,16 @@ public final class JvmEnd {
     }
   }
 
+  /** Returns true once the JVM runs its shutdown hooks. */
+  public static boolean hasBegun() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException e) {
+      return true;
+    }
+  }
+
   private static void runBounded(Runnable work) {
     int seconds = Math.max(1, Integer.getInteger(LIMIT_PROPERTY, LIMIT_SECONDS));
     Runnable all =

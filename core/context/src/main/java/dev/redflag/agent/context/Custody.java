@@ -34,8 +34,13 @@ record Custody(List<Keeper> keepers, Stage stage) {
    * @param classes the classes that it is known to be an instance of
    * @param wrapped the type of the field on the route, if that holds an argument of the constructor
    * @param isAtHand whether the route follows this object, and not a container of it
+   * @param isOpaque whether the field on the route has the type {@code Object}
    */
-  record Keeper(List<String> classes, @Nullable Type wrapped, boolean isAtHand) {}
+  record Keeper(List<String> classes, @Nullable Type wrapped, boolean isAtHand, boolean isOpaque) {
+    Keeper(List<String> classes, @Nullable Type wrapped, boolean isAtHand) {
+      this(classes, wrapped, isAtHand, false);
+    }
+  }
 
   /** Returns the custody at the access. An object keeps its own fields. */
   static Custody of(RaceRecord race) {
@@ -77,8 +82,16 @@ record Custody(List<Keeper> keepers, Stage stage) {
     return new Custody(keepers.subList(0, keepers.size() - 1), stage);
   }
 
+  /**
+   * An object that holds the project's value as a mere {@code Object} promises nothing about it.
+   */
   Custody inProject() {
-    return stage == Stage.IN_LIBRARY ? new Custody(keepers, Stage.HANDED_OVER) : this;
+    if (stage != Stage.IN_LIBRARY) {
+      return this;
+    }
+    return new Custody(
+        (!keepers.isEmpty() && outermost().isOpaque) ? unwrapped().keepers : keepers,
+        Stage.HANDED_OVER);
   }
 
   Custody throughUnknownCode() {
@@ -89,7 +102,12 @@ record Custody(List<Keeper> keepers, Stage stage) {
   Custody through(Holder field, boolean wraps) {
     return isHandedOver()
         ? new Custody(keepers, Stage.CLOSED)
-        : with(new Keeper(List.of(field.className()), wraps ? field.type() : null, true));
+        : with(
+            new Keeper(
+                List.of(field.className()),
+                wraps ? field.type() : null,
+                true,
+                field.type().equals(Type.getType(Object.class))));
   }
 
   /** Notes that the object on the route runs a method of a class. */
@@ -100,7 +118,8 @@ record Custody(List<Keeper> keepers, Stage stage) {
       return with(new Keeper(List.of(className), null, true));
     }
     Keeper known = outermost();
-    return unwrapped().with(new Keeper(append(known.classes, className), known.wrapped, true));
+    return unwrapped()
+        .with(new Keeper(append(known.classes, className), known.wrapped, true, known.isOpaque));
   }
 
   private Keeper outermost() {

@@ -140,8 +140,7 @@ public final class FindingContexts {
         return new FindingContext(Origin.PROJECT, path.jar(), module, List.of(), object, doubt);
       }
     }
-    if (finding.kind().isRace()
-        && misuse.explains(finding, current, earlier, record.sharedPath())) {
+    if (finding.kind().isRace() && misuse.explains(finding, current, earlier, record)) {
       SharedObject object = libraryObjectOf(finding, current, earlier);
       return new FindingContext(Origin.PROJECT, jar, module, List.of(), object, doubt)
           .withFix(Advice.ofLibraryObject(object.type(), misuse.isDeclaredUnsafe(current)));

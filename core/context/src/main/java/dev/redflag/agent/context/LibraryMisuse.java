@@ -1,8 +1,11 @@
 package dev.redflag.agent.context;
 
+import dev.redflag.analysis.finding.Classifier;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.RaceClass;
+import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.SharedPath;
+import dev.redflag.runtime.site.Site;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
@@ -42,11 +45,9 @@ final class LibraryMisuse {
     this.classes = classes;
   }
 
-  /**
-   * Returns true if the project is to blame, given the path to the object of a race between twins.
-   */
-  boolean explains(
-      Finding finding, AccessPath current, AccessPath earlier, @Nullable SharedPath shared) {
+  /** Returns true if the project is to blame. */
+  boolean explains(Finding finding, AccessPath current, AccessPath earlier, RaceRecord race) {
+    SharedPath shared = race.sharedPath();
     if (finding.kind() == Finding.Kind.STATIC
         || current.causeInProject() == null
         || current.jar() == null
@@ -63,7 +64,7 @@ final class LibraryMisuse {
         safetyOf(called) == ThreadSafety.DECLARED_UNSAFE
             || (!promisesSafety(current)
                 && !promisesSafety(earlier)
-                && !isCaching(finding, called));
+                && !isCaching(finding, race, called));
     if (unsafe && comesFromProject(finding, current) && !earlier.isSharedByLibrary()) {
       misused.add(called);
       return true;
@@ -113,15 +114,30 @@ final class LibraryMisuse {
   }
 
   /** A race on a cached object's fields always follows the race on the reference to that object. */
-  private boolean isCaching(Finding finding, String called) {
+  private boolean isCaching(Finding finding, RaceRecord race, String called) {
     if (misused.contains(called)) {
       return false;
     }
-    if (INTERNAL_CACHING.contains(finding.raceClass())) {
+    if (INTERNAL_CACHING.contains(finding.raceClass()) || isLazyGetter(race)) {
       caching.add(called);
       return true;
     }
     return finding.raceClass() == RaceClass.UNSAFE_PUBLICATION && caching.contains(called);
+  }
+
+  /**
+   * A method that tests a variable, fills it and returns a value is a cache, whatever marks it as
+   * empty.
+   */
+  private boolean isLazyGetter(RaceRecord race) {
+    Site site = (race.current().write() ? race.current() : race.earlier()).site();
+    ClassNode code = site == null ? null : classes.classFile(site.className());
+    return site != null
+        && code != null
+        && Classifier.isTestThenWrite(race)
+        && code.methods.stream()
+            .filter(method -> method.name.equals(site.method()))
+            .allMatch(method -> Type.getReturnType(method.desc).getSort() > Type.BOOLEAN);
   }
 
   private static boolean comesFromProject(Finding finding, AccessPath path) {

@@ -39,6 +39,10 @@ import java.util.regex.Pattern;
  * harmless asks for all that makes it so; where a fact is missing, the graver class stands.
  */
 public final class Classifier {
+  private static final Classification TEST_THEN_WRITE =
+      new Classification(
+          RaceClass.LOST_UPDATE, "the value is tested, and then written depending on the result");
+
   private static final long ANY_TEST = TESTED | TESTED_ZERO;
   private static final long AFTER_ANY_TEST = AFTER_TEST | AFTER_ZERO_TEST;
 
@@ -93,6 +97,11 @@ public final class Classifier {
   public static boolean restsOnDeclaredType(RaceRecord record) {
     return record.kind() != LocationKind.OBJECT
         && classify(record).equals(new Classifier(record).publication());
+  }
+
+  /** Returns true if a write depends on a test of the old value, but not on that value itself. */
+  public static boolean isTestThenWrite(RaceRecord record) {
+    return classify(record).equals(TEST_THEN_WRITE);
   }
 
   private interface Rule {
@@ -382,10 +391,7 @@ public final class Classifier {
         other.write()
             ? hasAny(other, AFTER_ANY_TEST)
             : hasAny(other, ANY_TEST) && sameMethod(write.site(), other.site());
-    return acts && checked
-        ? new Classification(
-            RaceClass.LOST_UPDATE, "the value is tested, and then written depending on the result")
-        : null;
+    return acts && checked ? TEST_THEN_WRITE : null;
   }
 
   private Classification sameValue() {

@@ -160,8 +160,12 @@ public final class SessionFolder implements AutoCloseable {
       String jvm = name.substring(0, name.length() - SessionFile.ATTACHED.length());
       Path findings = folder.resolve(jvm + SessionFile.FINDINGS);
       String pid = jvm.split("-", -1)[1];
-      // Asked first, because the JVM may end normally at any moment.
-      boolean isGone = ProcessHandle.of(Long.parseLong(pid)).isEmpty();
+      // Asked first, because the JVM may end normally at any moment. A dead process keeps its id
+      // until its parent collects it, but it has no command.
+      boolean isGone =
+          ProcessHandle.of(Long.parseLong(pid))
+              .flatMap(process -> process.info().command())
+              .isEmpty();
       boolean isWriting = Files.exists(folder.resolve(jvm + SessionFile.WRITING));
       unwritten += isWriting ? 1 : 0;
       if (!Files.exists(folder.resolve(jvm + SessionFile.ENDED))) {

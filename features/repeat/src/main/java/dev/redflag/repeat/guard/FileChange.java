@@ -3,6 +3,8 @@ package dev.redflag.repeat.guard;
 import dev.redflag.agent.tests.Reflective;
 import java.io.File;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -56,7 +58,7 @@ record FileChange(Kind kind, Path path, boolean isTree) {
         names.set(2, resolve(call[2], call[3]));
       }
     } else if (call[0] instanceof FileAttributeView view) {
-      names.set(1, Reflective.field(view, "file"));
+      return of(Kind.ALTER, targetOf(Reflective.field(view, "file")));
     } else if (call[0] instanceof File) {
       names.add(0, null);
     }
@@ -91,8 +93,19 @@ record FileChange(Kind kind, Path path, boolean isTree) {
 
   /** Returns the change that native code makes, given the name or the URL of its database. */
   static List<FileChange> ofDatabase(String name) {
-    String file = name.replaceFirst("^(jdbc:duckdb:|file:(//(?=/))?)", "").split("[?;]", 2)[0];
-    Path path = targetOf(file.replaceFirst("^~(?=/)", System.getProperty("user.home")));
+    boolean isUri = name.startsWith("file:");
+    String file =
+        name.replaceFirst("^(jdbc:duckdb:|file:(//[^/]*)?)", "")
+            .split(isUri ? "[?#]" : "[?;]", 2)[0];
+    if (isUri) {
+      file =
+          URLDecoder.decode(
+              file.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
+              StandardCharsets.UTF_8);
+    }
+    Path path =
+        targetOf(
+            file.startsWith("~/") ? System.getProperty("user.home") + file.substring(1) : file);
     return (path == null
             || file.isEmpty()
             || file.startsWith(":memory:")

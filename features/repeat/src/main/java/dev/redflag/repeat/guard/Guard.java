@@ -1,6 +1,7 @@
 package dev.redflag.repeat.guard;
 
 import dev.redflag.agent.context.CallStack;
+import dev.redflag.agent.lifecycle.JvmEnd;
 import dev.redflag.agent.options.Options;
 import dev.redflag.agent.output.RunNotices;
 import dev.redflag.agent.tests.TestExtension;
@@ -145,6 +146,9 @@ public final class Guard implements TestObserver, EffectListener {
   }
 
   private synchronized void add(@Nullable Work work, Effect effect) {
+    if (causes.isIdle() && JvmEnd.hasBegun()) {
+      return; // No test is the cause of a shutdown hook's effect, and each repetition refuses it.
+    }
     causes.of(work).forEach(name -> charge(name, effect));
     if (causes.isIdle()) {
       unclaimed.add(effect);

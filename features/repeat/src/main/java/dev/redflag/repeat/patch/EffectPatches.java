@@ -58,6 +58,12 @@ public final class EffectPatches implements ClassFileTransformer {
   /** These classes are patched if they are loaded. */
   private static final List<Place> OPTIONAL =
       List.of(
+          at(Event.FILE, FS + "UnixUserDefinedFileAttributeView", "write(", "delete("),
+          at(Event.FILE, FS + "LinuxDosFileAttributeView", "updateDosAttribute("),
+          at(Event.FILE, FS + "WindowsUserDefinedFileAttributeView", "write(", "delete("),
+          at(Event.FILE, FS + "WindowsFileAttributeViews$Basic", "setTimes("),
+          at(Event.FILE, FS + "WindowsFileAttributeViews$Dos", "updateAttributes("),
+          at(Event.FILE, FS + "WindowsAclFileAttributeView", "setAcl(", "setOwner("),
           at(Event.PREFERENCES, "java/util/prefs/AbstractPreferences", "put(", "remove"),
           at(Event.LIBRARY, "java/lang/foreign/SymbolLookup", "libraryLookup("),
           at(Event.SYMBOL, "jdk/internal/foreign/SystemLookup", "find("),
