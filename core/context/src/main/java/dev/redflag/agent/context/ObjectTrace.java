@@ -6,6 +6,7 @@ import dev.redflag.agent.context.ProgramCode.Operand;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceRecord.AccessRecord;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -313,7 +314,9 @@ final class ObjectTrace {
     if (field.getOpcode() == Opcodes.GETSTATIC) {
       return List.of(route.fields.isEmpty() ? route : route.from(Root.STATIC_FIELD));
     }
-    List<Route> stored = followAll(storesTo(field), Caller.UNKNOWN, route);
+    // A copy constructor stores the same field of another object, which would use up all steps.
+    boolean isCopy = Collections.frequency(route.fields, Holder.of(field)) > 1;
+    List<Route> stored = followAll(isCopy ? List.of() : storesTo(field), Caller.UNKNOWN, route);
     if (!stored.isEmpty() && stored.stream().allMatch(one -> one.root == Root.STATIC_FIELD)) {
       return stored;
     }
