@@ -28,7 +28,7 @@ class DeepBuildIT {
     assertThat(lockers.failedTests()).isEmpty();
     String printed = log.split("Repeat: mvn ", -1)[2].lines().findFirst().orElseThrow();
     assertThat(Maven.run(lockers, printed.replace("'", "").split(" ", -1)).failed())
-        .contains("Tests run: 1, Failures: 1", "Shared through: com.acme.Prices.FORMAT");
+        .contains("1 of 1 test ran as twins", "Shared through: com.acme.Prices.FORMAT");
     assertThat(log).contains("redflag/deep/index.html".replace('/', File.separatorChar));
     assertThat(lockers.read("target/redflag/deep/index.html")).contains("Lockers.rent");
     assertThat(lockers.read("target/redflag/deep/answer.txt")).contains("1. Harm shown", printed);

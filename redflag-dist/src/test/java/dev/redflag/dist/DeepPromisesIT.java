@@ -305,7 +305,7 @@ class DeepPromisesIT {
         }
         """);
     assertThat(project.run("deep").failed())
-        .contains("The step twins broke", "the server is gone", "start it before deep");
+        .contains("The step twins broke", "the server is gone", "start it before the build");
   }
 
   @Test

@@ -267,7 +267,9 @@ class DeepSelectionIT {
     String repeat = SmallProject.repeatsIn(log).get(0);
     project.sample.write("calls.log", "");
     assertThat(project.paste(repeat).failed()).contains("com.acme.Tickets.last");
-    assertThat(project.calls()).containsExactly("scratch", "scratch");
+    assertThat(project.calls())
+        .as("the ordinary run and two twins")
+        .containsExactly("scratch", "scratch", "scratch");
 
     String tickets = project.sample.read("src/main/java/com/acme/Tickets.java");
     project.sample.replace(

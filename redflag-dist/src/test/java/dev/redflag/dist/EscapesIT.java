@@ -194,7 +194,7 @@ class EscapesIT {
     project.sample.write("ledger.csv", "");
 
     assertThat(project.run("deep", "explore=false").failed())
-        .contains(RACE, "4 tests, of which 2 may be repeated", "Twins finished 2 of 2");
+        .contains(RACE, "5 tests, of which 3 may be repeated", "Twins finished 3 of 3");
     assertThat(project.calls()).containsOnlyOnce("label", "hide");
     assertThat(project.sample.read("ledger.csv")).isEqualTo("x");
     try (Stream<Path> logs =

@@ -108,7 +108,7 @@ class StacksIT {
     Sample sample =
         checkRaces("cucumber", "-Dcucumber.filter.name=correct.*", "-Dcucumber.filter.name=racy.*");
 
-    assertNotTwinned(sample, "cucumber", "-Dcucumber.filter.name=correct.*");
+    assertNotTwinned(sample, "-Dcucumber.filter.name=correct.*");
     assertBaselineCovers(sample, "-Dcucumber.filter.name=racy.*");
   }
 
@@ -118,7 +118,7 @@ class StacksIT {
 
     assertThat(sample.read("target/surefire-reports/shop.QuoteSpec.txt"))
         .containsPattern("racy quotes\\(QuoteSpec.groovy:\\d");
-    assertNotTwinned(sample, "spock", "-Dtest=TicketSpec");
+    assertNotTwinned(sample, "-Dtest=TicketSpec");
     assertBaselineCovers(sample, "-Dtest=QuoteSpec");
   }
 
@@ -132,7 +132,7 @@ class StacksIT {
     assertThat(JsonInput.read(sample.file(Maven.REPORT)).coverage().sharing().classes())
         .extracting(type -> type.name() + " " + type.synchronizes())
         .containsExactly("shop.Quotes false", "shop.Seats true", "shop.Tickets true");
-    assertNotTwinned(sample, "kotest", "-Dtest=TicketTest");
+    assertNotTwinned(sample, "-Dtest=TicketTest");
     assertBaselineCovers(sample, "-Dtest=QuoteTest");
   }
 
@@ -180,10 +180,9 @@ class StacksIT {
         .containsOnly(roots);
   }
 
-  private static void assertNotTwinned(Sample sample, String engine, String tests)
-      throws IOException {
+  private static void assertNotTwinned(Sample sample, String tests) throws IOException {
     assertThat(Maven.run(sample, "verify", tests, TWINS).failed())
-        .contains("the test engine " + engine + " is not supported", "no test ran as twins");
+        .contains("do not support the engine of 1 test", "no test ran as twins");
   }
 
   private static void assertBaselineCovers(Sample sample, String tests) throws IOException {

@@ -217,7 +217,9 @@ final class Repeater {
       }
       RepetitionResult result;
       try {
-        showProgress();
+        if (repetition.origin.isDeep) {
+          showProgress(); // A short step alone adds no line to a build.
+        }
         repetition.run(starter);
       } finally {
         result = record(repetition, start);

@@ -168,8 +168,7 @@ class TwinDecisionsIT {
 
     assertThat(result.status()).isZero();
     assertThat(result.stderr())
-        .startsWith("Redflag: twins: 0 of 4 tests.")
-        .hasLineCount(4)
+        .hasLineCount(3)
         .contains(
             "1 of 4 tests ran as twins",
             "only static state was checked",

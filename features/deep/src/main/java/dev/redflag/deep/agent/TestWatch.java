@@ -140,7 +140,8 @@ final class TestWatch implements TestObserver {
     // Only TestNG's own ids are the same in a worker, which runs a class without its suite.
     return launch != null
         && (!isWorker || launch.framework() == Framework.TESTNG)
-        && !launch.tests().includes(id);
+        && !launch.tests().includes(id)
+        && !launch.tests().includesAsPart(id);
   }
 
   @Override

@@ -42,6 +42,16 @@ public record TestSelection(
     return ids.contains(normalize(id));
   }
 
+  /**
+   * Returns true for a node that an engine runs inside a selected test without reporting it, as
+   * Spock does with the only iteration of a feature.
+   */
+  public boolean includesAsPart(String id) {
+    String parent = normalize(id.substring(0, id.lastIndexOf("]/[") + 1));
+    String prefix = parent + '/';
+    return ids.contains(parent) && ids.stream().noneMatch(other -> other.startsWith(prefix));
+  }
+
   /** Returns this selection with the JUnit Platform's parallel execution turned off. */
   public TestSelection oneAtATime() {
     Map<String, String> changed = new HashMap<>(parameters);

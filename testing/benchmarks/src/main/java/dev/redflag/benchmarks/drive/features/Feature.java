@@ -43,16 +43,9 @@ record Feature(String name, Input input, String evidence, Map<Via, List<String>>
               "Redflag: ",
               "REDFLAG run --record run.trace -- JAVA INPUT",
               "REDFLAG replay run.trace"),
-          option("twins", Input.PROJECT, "LABELS", "twins=true"),
-          option("rows", Input.PROJECT, "RACE ON ROWS|races on rows", "rows=true"),
-          new Feature(
-              "explore",
-              Input.PROJECT,
-              "schedules",
-              Map.of(
-                  Via.COMMAND, List.of("REDFLAG run --explore -- JAVA INPUT"),
-                  Via.MAVEN, List.of("MAVEN -Pchecked verify -Dredflag.explore"),
-                  Via.GRADLE, List.of("GRADLE -Pchecked check -Predflag.explore"))),
+          step("twins", "LABELS"),
+          step("rows", "RACE ON ROWS|races on rows"),
+          step("explore", "schedules"),
           new Feature(
               "scan",
               Input.PROJECT,
@@ -106,6 +99,18 @@ record Feature(String name, Input input, String evidence, Map<Via, List<String>>
             Via.AGENT, List.of("JAVA AGENT=" + option + " INPUT"),
             Via.MAVEN, List.of("MAVEN -Pchecked verify -Dredflag." + option),
             Via.GRADLE, List.of("GRADLE -Pchecked check -Predflag." + option)));
+  }
+
+  /** The agent alone cannot run a step, which follows the ordinary run in JVMs of its own. */
+  private static Feature step(String name, String evidence) {
+    return new Feature(
+        name,
+        Input.PROJECT,
+        evidence,
+        Map.of(
+            Via.COMMAND, List.of("REDFLAG run --" + name + " -- JAVA INPUT"),
+            Via.MAVEN, List.of("MAVEN -Pchecked verify -Dredflag." + name),
+            Via.GRADLE, List.of("GRADLE -Pchecked check -Predflag." + name)));
   }
 
   private static Feature command(String name, Input input, String evidence, String... commands) {
