@@ -186,7 +186,7 @@ class EscapesIT {
           @Test void hooks() {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> { try { Files.writeString(Path.of("ledger.csv"), "x", StandardOpenOption.APPEND); } catch (IOException e) { } }));
             System.setProperty("late.token", "MADE-" + "UP-4711");
-            System.out.println("It is " + System.getProperty("late.token"));
+            System.out.println("It is " + System.clearProperty("late.token"));
           }
           @Test void counts() { Tickets.next(); }
         }

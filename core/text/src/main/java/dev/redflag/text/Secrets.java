@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +52,9 @@ public final class Secrets {
   private static final Pattern LIKE_A_NAME =
       Pattern.compile("[A-Z]?[a-z]++(?:[._-][A-Za-z]++)*+|[0-9]++");
 
+  /** By value, the names of the secrets that this JVM has set after its start. */
+  private static final Map<String, String> REMEMBERED = new ConcurrentHashMap<>();
+
   /** By value, the name. The longest value is first, because it may contain another. */
   private final Map<String, String> names =
       new TreeMap<>(
@@ -60,14 +64,25 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /** Returns the secrets that this JVM has now. */
+  /** Returns the secrets that this JVM has now, and those that it remembers. */
   public static Secrets ofThisJvm() {
     Properties all = System.getProperties();
     Map<String, String> properties = new HashMap<>();
     for (String name : all.stringPropertyNames()) {
       properties.put(name, all.getProperty(name, ""));
     }
-    return of(System.getenv(), properties);
+    Secrets secrets = of(System.getenv(), properties);
+    REMEMBERED.forEach(secrets.names::putIfAbsent);
+    return secrets;
+  }
+
+  /** Remembers the secrets among some new system properties for good, and returns them. */
+  public static Secrets remember(Map<?, ?> properties) {
+    Secrets secrets = new Secrets();
+    properties.forEach(
+        (name, value) -> secrets.collect(String.valueOf(name), String.valueOf(value)));
+    REMEMBERED.putAll(secrets.names);
+    return secrets;
   }
 
   /** Returns the secrets of a JVM with this environment and these system properties. */

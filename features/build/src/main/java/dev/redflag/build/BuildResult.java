@@ -199,7 +199,7 @@ public final class BuildResult {
             .filter(printed::tryClaim)
             .map(FindingText::of)
             .collect(Collectors.joining())
-        + ResultText.blocks(run.openRowRaces().stream().filter(printed::tryClaim).toList());
+        + ResultText.blocks(run.openRowRaces());
   }
 
   /** Returns the races in brief. */

@@ -7,6 +7,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.file.ProcessTree;
+import dev.redflag.analysis.file.ShutdownHook;
 import dev.redflag.repeat.guard.BuildFiles;
 import dev.redflag.repeat.guard.Undo;
 import dev.redflag.repeat.launch.TestSelection;
@@ -276,8 +277,7 @@ final class Repetition implements AutoCloseable {
     RecordedJvm jvm = origin.jvmOf(launch);
     // The output may hold secrets, so it stays in the private directory until they are hidden.
     Path printed = Files.createFile(session.path().resolve("printed"));
-    Thread atShutdown = new Thread(this::abandon, "Redflag restores files");
-    Runtime.getRuntime().addShutdownHook(atShutdown);
+    ShutdownHook atShutdown = new ShutdownHook("Redflag restores files", this::abandon);
     try {
       Process started = starter.start(jvm, session.path(), log == null ? null : printed);
       process = started;
@@ -287,11 +287,7 @@ final class Repetition implements AutoCloseable {
       started.waitFor(end + END_MILLIS - System.currentTimeMillis(), TimeUnit.MILLISECONDS);
     } finally {
       restoreFiles();
-      try {
-        Runtime.getRuntime().removeShutdownHook(atShutdown);
-      } catch (IllegalStateException e) {
-        // The JVM is shutting down, and the hook finds nothing left to do.
-      }
+      atShutdown.close();
       if (log != null) {
         Files.createDirectories(log.resolveSibling("."));
         Secrets.of(jvm.environment(), jvm.properties())

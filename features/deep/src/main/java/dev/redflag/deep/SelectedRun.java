@@ -5,6 +5,7 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.file.Directories;
+import dev.redflag.analysis.file.ShutdownHook;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -56,7 +57,7 @@ public final class SelectedRun implements AutoCloseable {
   private final Consumer<String> console;
   private final UnaryOperator<Run> suppress;
   private final Tool tool = new Tool(Version.text(), "", "");
-  private final Thread atShutdown = new Thread(this::delete, "Redflag deletes its records");
+  private final ShutdownHook atShutdown;
   private final Set<String> printedFailures = new HashSet<>();
   private volatile @Nullable StepRun current;
   private volatile boolean isStopped;
@@ -79,7 +80,7 @@ public final class SelectedRun implements AutoCloseable {
     this.console = console;
     this.suppress = suppress;
     this.logs = Files.createTempDirectory("redflag-deep-");
-    Runtime.getRuntime().addShutdownHook(atShutdown);
+    this.atShutdown = new ShutdownHook("Redflag deletes its records", this::delete);
     Map<Option, String> options = OptionReader.readSession(directory);
     options.put(Option.DEEP, logs.toString());
     OptionReader.writeSession(options, directory);
@@ -125,9 +126,7 @@ public final class SelectedRun implements AutoCloseable {
       next.stop();
     }
     Run found = next.run(millis, isShown ? line -> onProgress(next, line) : line -> {});
-    if (isShown) {
-      printFailures(found);
-    }
+    printFailures(found);
     return found;
   }
 
@@ -175,7 +174,6 @@ public final class SelectedRun implements AutoCloseable {
                 .formatted(limit / 1_000));
       }
       Run found = run(next, limit, false);
-      printFailures(found);
       // The tests count once. If the user has not asked for a step, only its races matter.
       Run kept = found.withCoverage(Coverage.NONE).withNotices(List.of());
       if (selected.steps.isEmpty()) {
@@ -267,10 +265,6 @@ public final class SelectedRun implements AutoCloseable {
   @Override
   public void close() {
     delete();
-    try {
-      Runtime.getRuntime().removeShutdownHook(atShutdown);
-    } catch (IllegalStateException e) {
-      // The JVM is shutting down, and the hook finds nothing left to do.
-    }
+    atShutdown.close();
   }
 }

@@ -23,6 +23,7 @@ import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.runtime.work.RunningTests;
+import dev.redflag.text.TestNames;
 import dev.redflag.twins.round.Rehearsing;
 import dev.redflag.twins.shared.CodeRoles;
 import dev.redflag.twins.shared.Hidden;
@@ -213,7 +214,8 @@ final class Rehearser implements RowEvents, Rehearsing {
   private @Nullable String whyDeclined(TestCase test, ServiceCall call) {
     if (hasDoneDamage) {
       return "an earlier rehearsal could not be undone";
-    } else if (excluded.contains(methodOf(test.name())) || options.twins().excludes(test.name())) {
+    } else if (excluded.contains(TestNames.methodOf(test.name()))
+        || options.twins().excludes(test.name())) {
       return "its tests are excluded";
     }
     boolean hasWritten = writers.hasWritten(call.name());
@@ -299,9 +301,6 @@ final class Rehearser implements RowEvents, Rehearsing {
       if (race.isProved() && !race.cause().isUnread()) {
         attempts.close(method);
       }
-      if (options.reporting().policy().fails(race)) {
-        tests.add(chosen.test, race);
-      }
     }
     if (options.verbose()) {
       StandardError.say(
@@ -315,14 +314,9 @@ final class Rehearser implements RowEvents, Rehearsing {
     }
   }
 
-  /** Returns the name of a test without the parameters of its invocation. */
-  private static String methodOf(String test) {
-    return test.replaceFirst("(?s)[\\[(].*", "");
-  }
-
   @Override
   public void exclude(String test) {
-    excluded.add(methodOf(test));
+    excluded.add(TestNames.methodOf(test));
   }
 
   @Override

@@ -184,12 +184,6 @@ public final class TwinSelection {
     return mark == null ? "" : mark.annotationType().getName();
   }
 
-  /** Returns true if twins or rehearsals may have turned failures of tests into skips. */
-  public boolean skipsFailures() {
-    Rehearsing rehearsing = rounds.rehearsing();
-    return options.all() || (rehearsing != null && rehearsing.hasRehearsed());
-  }
-
   /** Returns true if a failure of the current thread's test is to be reported as a skip. */
   public boolean excuses(Throwable failure) {
     Work work = Threads.current().history.work;
@@ -201,7 +195,7 @@ public final class TwinSelection {
   }
 
   /** Counts a failure that is excused, and returns the message of the skip. */
-  public String excuse(String test, Throwable failure) {
+  private String excuse(String test, Throwable failure) {
     Rehearsing rehearsing = rehearsalsBeforeFailure();
     return rehearsing == null ? log.addUnfinished(test, failure) : rehearsing.excuse(test, failure);
   }

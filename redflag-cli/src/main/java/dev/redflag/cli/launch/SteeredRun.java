@@ -3,6 +3,7 @@ package dev.redflag.cli.launch;
 import dev.redflag.agent.options.AgentFlag;
 import dev.redflag.agent.options.Option;
 import dev.redflag.analysis.file.ProcessTree;
+import dev.redflag.analysis.file.ShutdownHook;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.cli.status.CommandException;
@@ -104,14 +105,14 @@ public record SteeredRun(
       }
       Path output = session.path().resolve("output.log");
       Process process = start(command, session.path(), output);
-      Thread killer = new Thread(() -> kill(process.toHandle()), "redflag-confirm-cleanup");
-      Runtime.getRuntime().addShutdownHook(killer);
+      ShutdownHook killer =
+          new ShutdownHook("redflag-confirm-cleanup", () -> kill(process.toHandle()));
       boolean ended;
       try {
         ended = await(process, session, limit);
       } finally {
         kill(process.toHandle());
-        Runtime.getRuntime().removeShutdownHook(killer);
+        killer.close();
       }
       BuildToolRun.stopDaemons(session.path());
       SessionFolder.Outcome outcome = session.outcome();

@@ -7,14 +7,11 @@ import dev.redflag.analysis.finding.FindingContext.SharedObject;
 import dev.redflag.analysis.finding.Findings;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.report.session.PrintedMarks;
 import dev.redflag.report.session.PrintedRaces;
 import dev.redflag.report.session.TestJvmMark;
 import dev.redflag.report.text.FindingText;
-import dev.redflag.report.text.ResultText;
-import dev.redflag.report.text.RowText;
 import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.TestCase;
@@ -41,7 +38,7 @@ public final class TestFailures {
   private record Race(@Nullable RaceRecord record, Finding finding) {}
 
   private final Map<TestCase, List<Race>> ofRunning = new HashMap<>();
-  private final Map<TestCase, List<RowRace>> onRows = new HashMap<>();
+
   private volatile boolean enabled;
 
   private final Options options;
@@ -148,16 +145,7 @@ public final class TestFailures {
       List<Race> races = ofRunning.get(test.whole());
       if (races != null) {
         races.add(new Race(record, finding));
-        test.whole().failsByRace = enabled;
       }
-    }
-  }
-
-  /** Adds a race on rows that fails the run to its test, if that is still running. */
-  public synchronized void add(TestCase test, RowRace race) {
-    if (enabled && ofRunning.containsKey(test)) {
-      onRows.computeIfAbsent(test, key -> new ArrayList<>()).add(race);
-      test.failsByRace = true;
     }
   }
 
@@ -168,20 +156,11 @@ public final class TestFailures {
    */
   @Nullable AssertionError finish(TestCase test, List<Finding> imported) {
     List<Race> races;
-    List<RowRace> rowRaces;
+
     synchronized (this) {
       races = ofRunning.remove(test);
-      rowRaces = onRows.remove(test);
     }
-    if (rowRaces != null) { // The summary of the run has the test's other races.
-      String unprinted = ResultText.blocks(rowRaces.stream().filter(printed::tryClaim).toList());
-      AssertionError error =
-          new RaceFailure(
-              ("Race on rows in " + RowText.title(rowRaces.get(0)) + "\n" + unprinted)
-                  .stripTrailing());
-      error.setStackTrace(traceOf(test.name()));
-      return error;
-    }
+
     if (races != null) {
       for (Finding finding : imported) {
         races.add(new Race(null, finding));

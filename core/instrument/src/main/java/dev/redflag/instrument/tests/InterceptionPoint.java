@@ -45,7 +45,6 @@ public enum InterceptionPoint {
   TESTNG_INVOKE(
       Kind.ENTRY,
       "MethodInvocationHelper invokeMethod(Ljava/lang/reflect/Method;Ljava/lang/Object;["),
-  TESTNG_STATUS(Kind.RESULT, "TestNG getStatus()I"),
 
   SPRING_CONTEXT_DIRTIED(Kind.ENTRY, "DefaultTestContext markApplicationContextDirty("),
 

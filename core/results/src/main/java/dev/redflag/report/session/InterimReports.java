@@ -1,5 +1,6 @@
 package dev.redflag.report.session;
 
+import dev.redflag.analysis.file.ShutdownHook;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import java.io.IOException;
@@ -26,7 +27,7 @@ public final class InterimReports implements AutoCloseable {
   private final Set<Path> sessions = new HashSet<>();
   private final Runnable write;
   private boolean closed;
-  private @Nullable Thread atShutdown;
+  private @Nullable ShutdownHook atShutdown;
 
   /**
    * Creates a writer that watches no session yet.
@@ -73,9 +74,7 @@ public final class InterimReports implements AutoCloseable {
    */
   public synchronized void writeRegularly(Runnable last) {
     if (atShutdown == null) {
-      Thread hook = new Thread(last, "Redflag last report");
-      atShutdown = hook;
-      Runtime.getRuntime().addShutdownHook(hook);
+      atShutdown = new ShutdownHook("Redflag last report", last);
     }
   }
 
@@ -99,12 +98,8 @@ public final class InterimReports implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    try {
-      if (atShutdown != null) {
-        Runtime.getRuntime().removeShutdownHook(atShutdown);
-      }
-    } catch (IllegalStateException e) {
-      // The JVM is shutting down, and the hook is running.
+    if (atShutdown != null) {
+      atShutdown.close();
     }
     notifyAll();
   }

@@ -1,7 +1,6 @@
 package dev.redflag.report.session;
 
 import dev.redflag.analysis.finding.RaceGroup;
-import dev.redflag.analysis.finding.RowRace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class PrintedRaces {
-  /** By race, the short id that was printed for it; empty for a race on rows. */
+  /** By race, the short id that was printed for it. */
   private final Map<String, String> own = new HashMap<>();
 
   private final @Nullable Path directory;
@@ -30,23 +29,16 @@ public final class PrintedRaces {
     this.directory = directory;
   }
 
-  /** Returns true if the caller is the first to ask for a race, and so must print it. */
-  public boolean tryClaim(RaceGroup race) {
-    return tryClaim(RaceGroup.key(race.lead()), race.lead().shortId());
-  }
-
   /** Returns the short id of the finding that was printed for a race that has been claimed. */
   public synchronized String printedIdOf(RaceGroup race) {
     String id = own.getOrDefault(RaceGroup.key(race.lead()), "");
     return id.isEmpty() ? race.lead().shortId() : id;
   }
 
-  /** Returns true if the caller is the first to ask for a race on rows, and so must print it. */
-  public boolean tryClaim(RowRace race) {
-    return tryClaim(race.id(), "");
-  }
-
-  private synchronized boolean tryClaim(String key, String shortId) {
+  /** Returns true if the caller is the first to ask for a race, and so must print it. */
+  public synchronized boolean tryClaim(RaceGroup race) {
+    String key = RaceGroup.key(race.lead());
+    String shortId = race.lead().shortId();
     if (own.putIfAbsent(key, shortId) != null) {
       return false;
     } else if (directory == null) {

@@ -26,9 +26,6 @@ public final class TestCase {
   /** What the test has done that concerns other threads. */
   public final Contacts contacts = new Contacts();
 
-  /** Whether a finding is going to fail the test. */
-  public volatile boolean failsByRace;
-
   public TestCase(String name, boolean container, long start) {
     this.name = name;
     this.container = container;

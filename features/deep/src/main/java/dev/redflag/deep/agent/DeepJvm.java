@@ -46,9 +46,6 @@ final class DeepJvm {
         options.deep() != null && !options.repetition() && !options.explore().worker();
     this.watch = new TestWatch(log, plan, isRecorded, options.explore().worker());
     run.context().tests().observe(watch);
-    if (options.repetition() && options.deep() != null) {
-      run.context().tests().observe(new LateSecrets(options.deep()));
-    }
 
     this.recorder = isRecorded ? new JvmRecorder(log, options) : null;
     if (recorder != null) {

@@ -4,6 +4,7 @@ import dev.redflag.agent.tests.Reflective;
 import dev.redflag.repeat.guard.Rule.Action;
 import dev.redflag.repeat.guard.Rule.Ruling;
 import dev.redflag.repeat.patch.Event;
+import dev.redflag.text.Secrets;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.FileAttributeView;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +39,7 @@ final class Calls {
   /** Null unless a launcher restores the files. */
   private final @Nullable Undo undo;
 
-  private final @Nullable Path logs;
+  private final @Nullable Path directory;
 
   private final Set<Path> diverted = ConcurrentHashMap.newKeySet();
 
@@ -49,7 +51,7 @@ final class Calls {
     this.rule = rule;
     this.isRepeating = isRepeating;
     this.undo = (isRepeating && directory != null) ? new Undo(directory) : null;
-    this.logs = directory == null ? null : directory.resolve("logs");
+    this.directory = directory;
   }
 
   /** Judges a call, given its receiver and arguments. */
@@ -73,6 +75,7 @@ final class Calls {
             Objects.requireNonNull(receiver).getClass().getPackageName());
       }
       case PREFERENCES -> ofPreferences(Objects.requireNonNull(receiver));
+      case PROPERTY -> onProperty(call);
       case CONNECT -> ofConnection(peerIn(call));
       case WRITE ->
           foreignPeers.isEmpty() ? Ruling.ALLOW : ofWrite(peerOf(Objects.requireNonNull(receiver)));
@@ -140,7 +143,7 @@ final class Calls {
   private Ruling divert(Ruling ruling, String method, @Nullable Object[] call) throws IOException {
     if (ruling.action() != Action.DIVERT || !isRepeating) {
       return ruling;
-    } else if (logs == null
+    } else if (directory == null
         || method.equals("createTempFile")
         || call[0] instanceof FileAttributeView
         || call[0] instanceof SecureDirectoryStream<?>) {
@@ -150,7 +153,10 @@ final class Calls {
       Object name = call[i];
       Path real = FileChange.targetOf(name);
       if (real != null) {
-        Path copy = logs.resolve(Objects.requireNonNull(real.getRoot()).relativize(real));
+        Path copy =
+            directory
+                .resolve("logs")
+                .resolve(Objects.requireNonNull(real.getRoot()).relativize(real));
         Files.createDirectories(copy.resolveSibling("."));
         if (diverted.add(real) && Files.isRegularFile(real)) {
           Files.write(copy, new byte[0]); // The logger sees the real file, and may rotate it.
@@ -183,6 +189,20 @@ final class Calls {
       return ofFiles(List.of(new FileChange(FileChange.Kind.WRITE, file, false)));
     }
     return rule.ofNative(type, !type.startsWith("java.util.prefs.")); // It is the system's store.
+  }
+
+  /** A test may print a secret property, and clear it before anything is written. */
+  @SuppressWarnings("ReferenceEquality")
+  private Ruling onProperty(@Nullable Object[] call) throws IOException {
+    if (call[0] == System.getProperties()) {
+      Secrets added =
+          Secrets.remember(
+              call[1] instanceof Map<?, ?> all ? all : Collections.singletonMap(call[1], call[2]));
+      if (isRepeating && directory != null) {
+        added.shareIn(directory);
+      }
+    }
+    return Ruling.ALLOW;
   }
 
   private Ruling ofConnection(@Nullable Object peer) throws IOException {

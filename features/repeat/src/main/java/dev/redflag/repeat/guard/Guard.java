@@ -109,7 +109,11 @@ public final class Guard implements TestObserver, EffectListener {
   @Override
   public void onEffect(@Nullable Object[] call, String event, String method) throws IOException {
     Event kind = Event.valueOf(event);
-    if (isLifted && kind != Event.LISTEN && kind != Event.BIND && kind != Event.CONTAINER) {
+    if (isLifted
+        && kind != Event.LISTEN
+        && kind != Event.BIND
+        && kind != Event.CONTAINER
+        && kind != Event.PROPERTY) {
       return;
     }
     ThreadState t = Threads.current();

@@ -48,6 +48,7 @@ public final class EffectPatches implements ClassFileTransformer {
           at(Event.LISTEN, NIO + "AsynchronousServerSocketChannelImpl", "bind("),
           at(Event.BIND, NIO + "DatagramChannelImpl", "bindInternal("),
           at(Event.BIND, NIO + "UnixDomainSockets", "bind("),
+          at(Event.PROPERTY, "java/util/Properties", "put(", "putAll(", "putIfAbsent("),
           at(Event.PROCESS, "java/lang/ProcessBuilder", "start(["),
           at(Event.PROCESS, "java/lang/ProcessHandleImpl", "destroyProcess("),
           at(

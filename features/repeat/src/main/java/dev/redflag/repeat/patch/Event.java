@@ -10,6 +10,8 @@ public enum Event {
   SQL,
   /** Changes the receiver, a node of {@code java.util.prefs}. */
   PREFERENCES,
+  /** Sets entries of the receiver, which may be the system properties. */
+  PROPERTY,
   /** Opens a stream to the first address. */
   CONNECT,
   /** Writes to the receiver's open connection. */

@@ -6,10 +6,6 @@ import dev.redflag.agent.mode.frameworks.junit4.Junit4Node;
 import dev.redflag.agent.mode.libraries.LibraryField;
 import dev.redflag.agent.mode.libraries.LibraryMethod;
 import dev.redflag.agent.tests.Reflective;
-import dev.redflag.runtime.race.Races;
-import dev.redflag.runtime.thread.Threads;
-import dev.redflag.runtime.thread.Work;
-import dev.redflag.runtime.work.RunningTests;
 import dev.redflag.twins.TwinSelection;
 import dev.redflag.twins.TwinSelection.Mode;
 import dev.redflag.twins.round.Rounds;
@@ -29,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class Junit4Twins implements TwinAdapter.Part {
   private static final String INVOKE_METHOD = "org.junit.internal.runners.statements.InvokeMethod";
 
-  /**
-   * Mockito's runner keeps the running test in this field, and creates no mocks while it is set.
-   */
   private final TwinSelection selection;
 
   private final Rounds rounds;
@@ -226,20 +219,12 @@ final class Junit4Twins implements TwinAdapter.Part {
     if (mode == Mode.ONCE) {
       return false;
     }
-    try {
-      Object second = TestInstances.ofJunit3(test, methodName);
-      selection.run(
-          name,
-          mode,
-          () -> Reflective.call(test, "runBare"),
-          () -> Reflective.call(second, "runBare"));
-    } catch (Throwable failure) {
-      // JUnit 3's own runners report no tests to the agent, and cannot skip one.
-      if (RunningTests.isAnyRunning() || !selection.excuses(failure)) {
-        throw failure;
-      }
-      selection.excuse(name, failure);
-    }
+    Object second = TestInstances.ofJunit3(test, methodName);
+    selection.run(
+        name,
+        mode,
+        () -> Reflective.call(test, "runBare"),
+        () -> Reflective.call(second, "runBare"));
     return true;
   }
 
@@ -264,11 +249,7 @@ final class Junit4Twins implements TwinAdapter.Part {
             "org.junit.internal.AssumptionViolatedException",
             Junit4Node.nameOf(description),
             failure);
-    Hidden.run(Races::drain);
-    Work work = Threads.current().history.work;
-    if (work != null && work.test().failsByRace) {
-      return true; // JUnit 4 would list the test twice, as skipped and as failed.
-    }
+
     Object skipped =
         Reflective.type(notifier, "org.junit.runner.notification.Failure")
             .getConstructors()[0]

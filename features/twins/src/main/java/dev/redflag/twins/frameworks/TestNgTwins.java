@@ -66,8 +66,6 @@ final class TestNgTwins implements TwinAdapter.Part {
     }
   }
 
-  private static final int HAS_SKIPS = 2;
-
   private final TwinSelection selection;
   private final Rounds rounds;
   private final SecondArguments secondArguments;
@@ -121,9 +119,7 @@ final class TestNgTwins implements TwinAdapter.Part {
             ? event.passed()
             : invoke((Method) event.argument(0), event.arguments()[1], values);
       }
-      case TESTNG_STATUS -> {
-        return exitStatus((Integer) event.value());
-      }
+
       default -> {}
     }
     return event.passed();
@@ -316,11 +312,6 @@ final class TestNgTwins implements TwinAdapter.Part {
               failure));
       Reflective.call(result, "setStatus", TestNgNode.SKIP);
     }
-  }
-
-  /** Returns the exit status of TestNG, which would fail a run for a skipped test. */
-  private int exitStatus(int status) {
-    return selection.skipsFailures() ? (status & ~HAS_SKIPS) : status;
   }
 
   /** Calls a configuration method of TestNG that runs once. */
