@@ -44,12 +44,12 @@ class HotRulesIT {
         List.of(
             "plain stores by an owner",
             "young objects moved to a table",
+            "young objects whose cells were reused",
             "reads of frozen variables",
             "frozen variables written")) {
       assertThat(counted.console()).containsPattern(counter + ": [1-9]");
     }
-    assertThat(counted.console())
-        .contains("faults of Redflag itself: 0", "objects that outlived their history: 0");
+    assertThat(counted.console()).contains("faults of Redflag itself: 0");
   }
 
   private Verdicts run(Path classes, String... options) {

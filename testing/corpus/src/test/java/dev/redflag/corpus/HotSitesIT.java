@@ -100,7 +100,7 @@ class HotSitesIT {
   @Test
   void youngObjectsKeepTheirHistories() throws IOException {
     ForkedJvm jvm = ForkedJvm.of(Jdk.running()).option(EAGER);
-    assertProved(run(jvm, "library.jar", concat(RACY, RACE_FREE)).findings(), RACY);
+    assertProved(run(jvm, "library.jar", concat(racy(), RACE_FREE)).findings(), racy());
   }
 
   @Test
@@ -131,7 +131,7 @@ class HotSitesIT {
   }
 
   @Test
-  void theEndOfAHistoryIsCounted() throws IOException {
+  void aHistoryOutlivesItsCells() throws IOException {
     Result result =
         run(
             ForkedJvm.of(Jdk.running()).option(EAGER),
@@ -139,17 +139,17 @@ class HotSitesIT {
             List.of("OldList"),
             "stats=true");
 
-    assertThat(result.findings()).isEmpty();
-    assertThat(result.console()).contains("objects that outlived their history: 1");
+    assertProved(result.findings(), List.of("OldList"));
+    assertThat(result.console()).containsPattern("young objects whose cells were reused: [1-9]");
   }
 
   @Test
-  void aSiteWhoseObjectsLiveLongStopsUsingCells() throws IOException {
+  void anObjectThatLivesLongMovesToTheTable() throws IOException {
     Result result =
         run(ForkedJvm.of(Jdk.running()), "library.jar", List.of("LongLived"), "stats=true");
 
     assertProved(result.findings(), List.of("LongLived"));
-    assertThat(result.console()).contains("sites whose objects live too long for cells: 1");
+    assertThat(result.console()).containsPattern("young objects moved to a table: [1-9]");
   }
 
   static Stream<Arguments> jvms() {
@@ -173,7 +173,14 @@ class HotSitesIT {
     String[] options = flags.toArray(String[]::new);
     assumeTrue(ForkedJvm.of(jdk).option(options).run("-version").status() == 0);
     List<String> racy =
-        List.of("Collected", "LockedList", "ListUnderOtherLock", "ArrayUnderOtherLock");
+        concat(
+            OLD,
+            List.of(
+                "Collected",
+                "LongLived",
+                "LockedList",
+                "ListUnderOtherLock",
+                "ArrayUnderOtherLock"));
     ForkedJvm jvm = ForkedJvm.of(jdk).option(options).option(EAGER);
 
     Result result = run(jvm, "library.jar", concat(racy, List.of("Hashes")), "stats=true");

@@ -5,7 +5,9 @@ import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.config.HotLimits;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.hot.YoungCells;
+import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +41,16 @@ final class HotAccesses {
   static boolean hot(ThreadState t, int[] array, int index, boolean write) {
     return !YoungCells.tryRecordElement(t, array, index, SITE, write)
         && exact(t, array, index, write);
+  }
+
+  /** Returns true if an access at a hot site to a location with these words finds a race. */
+  static boolean owned(ThreadState t, long[] words, boolean write) {
+    long slot = TableShadow.slot(0);
+    return !OwnerStores.tryRecord(
+            t, words, Slot.writeOffset(slot), Slot.readOffset(slot), SITE, write, true)
+        && (write
+            ? DETECTOR.write(t, words, slot, words, SITE)
+            : DETECTOR.read(t, words, slot, words, SITE));
   }
 
   /** Writes a range of elements at a hot site. */

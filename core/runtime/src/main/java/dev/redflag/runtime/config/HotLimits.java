@@ -18,8 +18,11 @@ public record HotLimits(int uses, int period, int cellBits, boolean counted) {
     return new HotLimits(1_024, 64, 21, counted);
   }
 
-  /** Returns limits near zero, under which Redflag's own small test programs use every rule. */
+  /**
+   * Returns limits near zero and a tiny ring, under which Redflag's own small test programs use
+   * every rule.
+   */
   public static HotLimits eager(boolean counted) {
-    return new HotLimits(1, 1, 21, counted);
+    return new HotLimits(1, 1, 15, counted);
   }
 }

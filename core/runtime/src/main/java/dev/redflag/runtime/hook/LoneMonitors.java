@@ -3,7 +3,6 @@ package dev.redflag.runtime.hook;
 import static dev.redflag.runtime.hook.AccessChecks.DETECTOR;
 
 import dev.redflag.runtime.clock.VectorClock;
-import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.LockedHeaders;
 import dev.redflag.runtime.shadow.EntryFields;
@@ -53,7 +52,7 @@ public final class LoneMonitors {
       if (released != null && monitor.getClass().getModule() == Object.class.getModule()) {
         entry.publish(entry.clock == null ? released : released.join(entry.clock));
       }
-      YoungCells.onFirstEnter(monitor, entry);
+
       entry.wasEntered = true;
     }
     return entry;

@@ -34,14 +34,10 @@ final class CellHeaders {
   /** The number after the highest one. */
   static final long END_NUMBER = (LAP_MASK + 1L) << HASH_BITS;
 
-  /** Stands for a header that is displaced to where this thread cannot read it safely. */
-  static final long UNKNOWN = -1;
-
   /** The lock bits, and the bit of biased locking. */
   private static final long LOCK_BITS = 7;
 
   private static final long UNLOCKED = 1;
-  private static final long INFLATED = 2;
 
   /** Counts the collections that an object has survived, under most collectors. */
   private static final long AGE_BITS = 0xF << 3;
@@ -72,7 +68,7 @@ final class CellHeaders {
 
   /**
    * Returns true if a header is of a new, unlocked object without an identity hash. An object that
-   * has survived a collection would probably outlive its cells too.
+   * has survived a collection is likely to outlive its cells.
    */
   @ForceInline
   static boolean isFree(long header) {
@@ -82,13 +78,13 @@ final class CellHeaders {
   /** Returns true if a header is of an unlocked object with a cell number. */
   @ForceInline
   static boolean hasNumber(long header) {
-    return (header & LOCK_BITS) == UNLOCKED && lap(header) != 0;
+    return isUnlocked(header) && lap(header) != 0;
   }
 
-  /** Returns true if an object with a hash has a cell number, as far as this thread can see. */
-  static boolean hasNumber(Object object, int hash) {
-    long header = find(object, hash);
-    return header != UNKNOWN && number(header) >= FIRST_NUMBER;
+  /** A lock can replace the rest of a header. */
+  @ForceInline
+  static boolean isUnlocked(long header) {
+    return (header & LOCK_BITS) == UNLOCKED;
   }
 
   /** Returns false for the few numbers whose hash would look like none. */
@@ -131,47 +127,9 @@ final class CellHeaders {
     return (header >>> LAP_SHIFT) & LAP_MASK;
   }
 
-  /**
-   * Returns the header of an object that has a hash and may be locked, or {@link #UNKNOWN}. A lock
-   * can replace the header with the address of a copy, which stays valid only for the lock's owner.
-   */
-  static long find(Object object, int hash) {
-    long header = Memory.U.getLongVolatile(object, 0L);
-    if (Memory.hashIn(header) == hash) {
-      return header;
-    }
-    if (header == 0 || !Thread.holdsLock(object)) { // It is 0 while a monitor is inflated.
-      return UNKNOWN;
-    }
-    long copy = Memory.U.getLongVolatile(null, header & ~3L);
-    return Memory.hashIn(copy) == hash ? copy : UNKNOWN;
-  }
-
-  /**
-   * Returns the header of an object with a hash, which another thread may have locked. Asking for
-   * the hash moves a displaced header out of that thread's stack, into a monitor. The JVM frees a
-   * monitor only after it has restored the header and every thread has passed a safepoint.
-   */
-  static long findBehindLock(Object object, int hash) {
-    for (int spins = 0;
-        spins < Memory.PATIENCE && System.identityHashCode(object) == hash;
-        spins = Memory.spin(spins)) {
-      long header = Memory.U.getLongVolatile(object, 0L);
-      if (Memory.hashIn(header) == hash) {
-        return header;
-      }
-      long copy = (header & 3) == INFLATED ? Memory.U.getLongVolatile(null, header & ~3L) : 0;
-      if (Memory.hashIn(copy) == hash && Memory.U.getLongVolatile(object, 0L) == header) {
-        return copy;
-      }
-    }
-    return 0;
-  }
-
   /** Tests that the JVM takes a number for the identity hash, and keeps it across a lock. */
   private static boolean probe() {
     int[] probe = new int[0];
-    long header;
     long number = END_NUMBER - 1;
     if (Runtime.version().feature() > NEWEST_JDK
         || Memory.U.addressSize() != Long.BYTES
@@ -183,8 +141,9 @@ final class CellHeaders {
       if (System.identityHashCode(probe) != hash(number)) {
         return false;
       }
-      header = find(probe, hash(number));
     }
-    return header != UNKNOWN && number(header) == number && number(load(probe)) == number;
+    long header = load(probe);
+    // Asking for the hash under the lock may have inflated the monitor.
+    return !isUnlocked(header) || number(header) == number;
   }
 }

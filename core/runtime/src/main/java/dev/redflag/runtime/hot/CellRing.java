@@ -3,17 +3,17 @@ package dev.redflag.runtime.hot;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.ShortLock;
+import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.thread.HotState;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
-import jdk.internal.vm.annotation.ReservedStackAccess;
 
 /**
  * The memory of {@link YoungCells}: a ring of cells of two words. It lies outside the heap, so it
  * costs the collector nothing, and only its used pages are resident.
  *
  * <p>An object has a head, followed by one cell per location with its write word and read word. The
- * head's first word is the object's key:
+ * head's second word is the number of locations, and its first word is the object's key:
  *
  * <pre>
  *   63    62        42 41 40                  0
@@ -24,43 +24,34 @@ import jdk.internal.vm.annotation.ReservedStackAccess;
  *
  * <p>No epoch has bit 41, and no number is used twice, so a key shows that the cells after it are
  * still the object's. A thread takes its cells from a block that it keeps open, and an open block
- * is never reused.
+ * is never reused. Before any other is, its {@link CellBlock} packs the words.
  */
 final class CellRing {
-  /** Marks the key of an object whose history has moved to a table entry. */
+  /** Marks the key of an object whose words have moved out of its cells. */
   static final long MOVED = Long.MIN_VALUE;
 
   static final int CELL_BYTES = 2 * Long.BYTES;
 
   private static final int CELLS = 1 << HotSites.LIMITS.cellBits();
   static final int BLOCK = 2_048;
-  private static final int BLOCKS = CELLS / BLOCK;
-
-  /** The number of later cells after which an object is no longer young. */
-  static final int YOUTH = CELLS / 4;
-
-  private static final long OPEN = Long.MAX_VALUE;
 
   private static final long FIRST_CELL = CellHeaders.ARE_USABLE ? allocate() : 0;
 
   /** Whether there are cells in this JVM. */
   static final boolean EXISTS = FIRST_CELL != 0;
 
+  static final CellBlock[] BLOCKS = createBlocks(EXISTS ? CELLS / BLOCK : 0);
+
   /** Guards the fields below. */
   private static final ShortLock LOCK = new ShortLock();
 
-  /** For each block, the value of {@link #nextStart} from which it may be reused. */
-  private static final long[] REUSABLE_AT = new long[EXISTS ? BLOCKS : 0];
-
   /** The next free cell of each open block whose thread has ended. */
-  private static final long[] SPARE = new long[REUSABLE_AT.length];
-
-  private static final long[] EMPTY_BLOCK = new long[EXISTS ? 2 * BLOCK : 0];
+  private static final long[] SPARE = new long[BLOCKS.length];
 
   /* These are also read without the lock. A stale value only costs or saves one attempt. */
   private static int spareBlocks;
   private static int openBlocks;
-  private static long nextStart = CellHeaders.FIRST_NUMBER;
+  private static volatile long nextStart = CellHeaders.FIRST_NUMBER;
 
   private CellRing() {}
 
@@ -70,6 +61,14 @@ final class CellRing {
     } catch (OutOfMemoryError e) {
       return 0;
     }
+  }
+
+  private static CellBlock[] createBlocks(int count) {
+    CellBlock[] blocks = new CellBlock[count];
+    for (int i = 0; i < count; i++) {
+      blocks[i] = new CellBlock(i);
+    }
+    return blocks;
   }
 
   /** Returns the address of a cell. */
@@ -89,23 +88,29 @@ final class CellRing {
     return Epoch.site(key & ~MOVED);
   }
 
-  /** Returns the key in the head with a number, or 0 if that cell has been reused. */
-  static long findKey(long number) {
-    boolean wasCleared = number >= CellHeaders.FIRST_NUMBER && number < nextStart;
-    long key = wasCleared ? Memory.U.getLongVolatile(null, address(number)) : 0;
-    return (key & Epoch.MASK) == (number | Epoch.SHARED) ? key : 0;
+  /** Returns a number above those of all cells so far. */
+  static long lastNumber() {
+    return nextStart;
   }
 
-  /** Returns true if a cell's block will not be reused soon. */
   @ForceInline
-  static boolean isYoung(long number) {
-    return nextStart - number <= YOUTH;
+  static CellBlock blockOf(long number) {
+    return BLOCKS[(int) (number & (CELLS - 1)) / BLOCK];
   }
 
   /** Returns true if a cell is in the thread's open block. */
   @ForceInline
   static boolean isOpen(HotState state, long number) {
     return (number | (BLOCK - 1)) == state.blockEnd - 1;
+  }
+
+  /** Notes the object that is about to get a number of the thread's open block. */
+  @ForceInline
+  static void add(Object object, long number) {
+    Lap lap = blockOf(number).open;
+    if (lap != null) {
+      lap.add(object, number);
+    }
   }
 
   /** Returns the number of the first of some empty cells, or 0 if there are none. */
@@ -121,9 +126,10 @@ final class CellRing {
 
   @DontInline
   private static boolean tryOpenBlock(HotState state, int count) {
-    if (state.blockEnd == 0 && spareBlocks == 0 && isExhausted()) {
+    if (ShadowRoom.isShort() || (state.blockEnd == 0 && spareBlocks == 0 && isExhausted())) {
       return false;
     }
+    long start;
     LOCK.lock();
     try {
       if (state.blockEnd == 0 && spareBlocks > 0) {
@@ -134,28 +140,30 @@ final class CellRing {
       if (isExhausted()) {
         return false;
       }
-      open(state);
-      return true;
+      start = claim();
     } finally {
       LOCK.held = 0;
     }
+    // After an error here, the block stays open without a user, and its objects keep their cells.
+    Promotion.INSTANCE.sweepIfNeeded();
+    blockOf(start).beginLap(start);
+    resume(state, start);
+    return true;
   }
 
   private static boolean isExhausted() {
-    return openBlocks >= BLOCKS / 8 || nextStart >= CellHeaders.END_NUMBER - 2L * CELLS;
+    return openBlocks >= BLOCKS.length / 2 || nextStart >= CellHeaders.END_NUMBER - 2L * CELLS;
   }
 
-  @ReservedStackAccess
-  private static void open(HotState state) {
-    while (REUSABLE_AT[position(nextStart)] > nextStart) {
+  /** Returns the first number of the next block that is not open, and marks that block as open. */
+  private static long claim() {
+    while (blockOf(nextStart).isOpen) {
       nextStart += BLOCK;
     }
-    long start = nextStart;
-    Memory.U.copyMemory(EMPTY_BLOCK, Memory.LONGS, null, address(start), BLOCK * CELL_BYTES);
-    REUSABLE_AT[position(start)] = OPEN;
-    nextStart += BLOCK;
+    blockOf(nextStart).isOpen = true;
     openBlocks++;
-    resume(state, start);
+    nextStart += BLOCK;
+    return nextStart - BLOCK;
   }
 
   @ForceInline
@@ -166,7 +174,9 @@ final class CellRing {
 
   private static void close(HotState state) {
     if (state.blockEnd != 0) {
-      REUSABLE_AT[position(state.blockEnd - 1)] = nextStart + CELLS - YOUTH;
+      CellBlock block = blockOf(state.blockEnd - 1);
+      block.endLap();
+      block.isOpen = false;
       openBlocks--;
       state.nextCell = 0;
       state.blockEnd = 0;
@@ -189,15 +199,5 @@ final class CellRing {
     } finally {
       LOCK.held = 0;
     }
-  }
-
-  private static int position(long number) {
-    return (int) (number & (CELLS - 1)) / BLOCK;
-  }
-
-  /** Returns the latest number that was given out and has a hash, or one below the first. */
-  static long latestWith(int hash) {
-    long number = CellHeaders.number(hash, nextStart / CellHeaders.FIRST_NUMBER);
-    return number < nextStart ? number : number - CellHeaders.FIRST_NUMBER;
   }
 }

@@ -11,8 +11,7 @@ public enum HotCounts {
   OWNER_STORES("plain stores by an owner"),
   YOUNG_OBJECTS("young objects with cells"),
   PROMOTIONS("young objects moved to a table"),
-  SITES_WITHOUT_CELLS("sites whose objects live too long for cells"),
-  FORGOTTEN("objects that outlived their history"),
+  PACKED("young objects whose cells were reused"),
   FROZEN("variables frozen"),
   THAWED("frozen variables written"),
   FROZEN_READS("reads of frozen variables");

@@ -30,21 +30,10 @@ public final class HotSites {
 
   private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
 
-  /*
-   * A heat is COOLED, or the number of slow paths that a cold site has taken, or it is negative:
-   *
-   *   | HOT | NO_FREEZING | NO_CELLS | survival (29) |
-   */
+  /* A heat is COOLED, or the number of slow paths that a cold site has taken, or HOT with flags. */
   private static final int COOLED = Integer.MAX_VALUE;
   private static final int HOT = 1 << 31;
   private static final int NO_FREEZING = 1 << 30;
-  private static final int NO_CELLS = 1 << 29;
-
-  /**
-   * The samples that must die young to outweigh one that survives. A single survivor does not stop
-   * a site, because its thread may only have been delayed.
-   */
-  private static final int SURVIVOR = 64;
 
   static {
     if (ON) {
@@ -132,36 +121,9 @@ public final class HotSites {
 
   /** Notes that a variable which a site has frozen was written. */
   static void stopFreezing(int site) {
-    mark(site, NO_FREEZING);
-  }
-
-  /**
-   * Returns true unless the objects that a site has given cells were seen to outlive their youth.
-   */
-  @ForceInline
-  static boolean mayUseCells(int site) {
-    return (SiteHeat.get(site) & NO_CELLS) == 0;
-  }
-
-  /** Notes whether an object that a site has given cells has outlived its youth. */
-  static void countSample(int site, boolean hasSurvived) {
-    int heat = SiteHeat.get(site);
-    if ((heat & (HOT | NO_CELLS)) != HOT) {
-      return;
-    }
-    boolean hasSurvivor = (heat & (NO_CELLS - 1)) != 0;
-    if (hasSurvived && hasSurvivor) {
-      mark(site, NO_CELLS);
-      HotCounts.SITES_WITHOUT_CELLS.add();
-    } else if (hasSurvived || hasSurvivor) {
-      SiteHeat.tryReplace(site, heat, hasSurvived ? heat + SURVIVOR : heat - 1);
-    }
-  }
-
-  private static void mark(int site, int flag) {
     int heat = SiteHeat.get(site);
     if (heat < 0) {
-      SiteHeat.tryReplace(site, heat, heat | flag);
+      SiteHeat.tryReplace(site, heat, heat | NO_FREEZING);
     }
   }
 

@@ -7,8 +7,8 @@ import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Rule 1: a thread that is ordered after both words of a location replaces one of them with a plain
- * store. If another thread accesses the location at the same moment, one access can be missed.
+ * Rule 1: a thread that is ordered after both words of a location replaces one of them without the
+ * detector's lock. The location's owner, which has made the latest access, uses a plain store.
  */
 public final class OwnerStores {
   private OwnerStores() {}
@@ -39,15 +39,37 @@ public final class OwnerStores {
     if (FrozenWord.isFrozen(r)) {
       return !write && FrozenReads.tryRecord(t, base, w, r, site, hasPass);
     }
+    boolean isOwner =
+        Epoch.thread(w) == t.number ? isOwn(t, r) : (Epoch.thread(r) == t.number && isKnown(t, w));
     // A locked word has the bit of a shared one.
-    boolean isOrdered = ((w | r) & Epoch.SHARED) == 0 && isKnown(t, r) && isKnown(t, w);
+    boolean isOrdered =
+        ((w | r) & Epoch.SHARED) == 0 && (isOwner || (isKnown(t, r) && isKnown(t, w)));
     if (!isOrdered || !(hasPass || Passes.trySkipTrace(t, site))) {
       return false;
     }
     t.epochUsed = true;
-    Memory.U.putLong(base, write ? writeOffset : readOffset, Epoch.at(t.epoch, site));
-    HotCounts.OWNER_STORES.add();
-    return true;
+    long offset = write ? writeOffset : readOffset;
+    long word = Epoch.at(t.epoch, site);
+    if (isOwner) {
+      Memory.U.putLong(base, offset, word);
+      HotCounts.OWNER_STORES.add();
+      return true;
+    }
+    return tryTakeOver(
+        base, offset, write ? w : r, word, write ? readOffset : writeOffset, write ? r : w);
+  }
+
+  /** Replaces one word, and then looks at the other again, so that two newcomers see each other. */
+  @ForceInline
+  private static boolean tryTakeOver(
+      Object base, long offset, long previous, long word, long otherOffset, long other) {
+    if (!Memory.U.compareAndSetLong(base, offset, previous, word)) {
+      return false;
+    } else if (Memory.U.getLongVolatile(base, otherOffset) == other) {
+      return true;
+    }
+    Memory.U.compareAndSetLong(base, offset, word, previous);
+    return false;
   }
 
   @ForceInline

@@ -1,55 +1,119 @@
 package dev.redflag.runtime.hot;
 
-import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.EarlierHistory;
+import dev.redflag.runtime.shadow.ShadowRoom;
+import dev.redflag.runtime.shadow.Sweepable;
 import dev.redflag.runtime.shadow.TableShadow;
-import java.util.Arrays;
-import jdk.internal.vm.annotation.ReservedStackAccess;
+import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Moves the words of a {@linkplain YoungCells young object} into its new table entry. */
-final class Promotion implements EarlierHistory {
-  @Override
-  public void moveTo(TableShadow shadow, Object object) {
-    long header = CellHeaders.find(object, shadow.hash());
-    if (header == CellHeaders.UNKNOWN) {
-      if (CellRing.findKey(CellRing.latestWith(shadow.hash())) == 0) {
-        return;
-      }
-      header = CellHeaders.findBehindLock(object, shadow.hash());
+/**
+ * Keeps the history of each {@linkplain YoungCells young object} until the object is dead, or until
+ * an access looks it up in its table. The words then move to the new table entry.
+ */
+final class Promotion extends Sweepable implements EarlierHistory {
+  static final Promotion INSTANCE = new Promotion();
+
+  private static final long SWEEPING = Memory.offset(Promotion.class, "sweeping");
+
+  /** The weight up to which the laps are strongly reachable. */
+  private static final long LIGHT = Runtime.getRuntime().maxMemory() >> 4;
+
+  /** Keeps light laps from a collector that clears soft references without need. */
+  @SuppressWarnings("unused")
+  private volatile @Nullable List<List<Lap>> held = noLaps();
+
+  /** The laps of each block. The JVM takes heavy ones, like the tables, if memory runs out. */
+  private volatile SoftReference<List<List<Lap>>> laps = new SoftReference<>(held);
+
+  /** The bytes of the laps. A lost update lasts only until the next sweep. */
+  private long weight;
+
+  /** Cleared by the first collection after the last sweep. */
+  private volatile WeakReference<Object> sentinel = new WeakReference<>(new Object());
+
+  private volatile int sweeping;
+
+  /** Guarded by {@link #sweeping}. */
+  private int sweeps;
+
+  private Promotion() {}
+
+  private static List<List<Lap>> noLaps() {
+    List<List<Lap>> all = new ArrayList<>(CellRing.BLOCKS.length);
+    while (all.size() < CellRing.BLOCKS.length) {
+      all.add(new ArrayList<>());
     }
-    long number = CellHeaders.number(header);
-    if (number < CellHeaders.FIRST_NUMBER) {
-      return;
+    return all;
+  }
+
+  /** Returns the laps of a block, with the oldest first. */
+  List<Lap> lapsOf(int block) {
+    List<List<Lap>> all = laps.get();
+    if (all == null) {
+      ShadowRoom.taken();
+      all = noLaps();
+      laps = new SoftReference<>(all);
     }
-    long key = CellRing.findKey(number);
-    if (key == 0 || (shadow.length() > 0 && !tryMove(number, key, (long[]) shadow.base(0)))) {
-      HotCounts.FORGOTTEN.add();
+    return all.get(block);
+  }
+
+  /** Notes that the laps have grown by some bytes. */
+  void grew(long bytes) {
+    weight += bytes;
+    if (weight > LIGHT) {
+      held = null;
     }
   }
 
-  /**
-   * The key is marked before the words are read, so the owner notices if it stores a word too late.
-   * A moved key is copied again, because an error may have discarded the first table entry.
-   *
-   * @return false if the cells were reused meanwhile
-   */
-  @ReservedStackAccess
-  private static boolean tryMove(long number, long key, long[] words) {
-    long head = CellRing.address(number);
-    long moved = key | CellRing.MOVED;
-    Memory.U.compareAndSetLong(null, head, key, moved);
-    for (int i = 0; i < words.length; i++) {
-      long word = Memory.U.getLong(head + CellRing.CELL_BYTES + (long) i * Long.BYTES);
-      // A delayed thread can fill an empty word of the object that has taken over its cells.
-      words[i] = Epoch.thread(word) == CellRing.owner(key) ? word : Epoch.NONE;
+  @Override
+  public void stay() {
+    lapsOf(0);
+  }
+
+  @Override
+  public void moveTo(TableShadow shadow, Object object) {
+    long header = CellHeaders.load(object);
+    if (CellHeaders.hasNumber(header)) {
+      tryPromote(object, CellHeaders.number(header), shadow);
+    } else if (!CellHeaders.isUnlocked(header) && shadow.length() <= YoungCells.MAX_LENGTH) {
+      // A lock can hide the bits of the number that the hash does not have.
+      long number = CellHeaders.number(shadow.hash(), 1);
+      while (number < CellRing.lastNumber() && !tryPromote(object, number, shadow)) {
+        number += CellHeaders.FIRST_NUMBER;
+      }
     }
-    Memory.U.loadFence();
-    if (Memory.U.getLongVolatile(null, head) != moved) {
-      Arrays.fill(words, Epoch.NONE);
-      return false;
+  }
+
+  private static boolean tryPromote(Object object, long number, TableShadow shadow) {
+    boolean isFound =
+        shadow.length() > 0
+            && CellRing.blockOf(number).tryPromote(object, number, (long[]) shadow.base(0));
+    if (isFound) {
+      HotCounts.PROMOTIONS.add();
     }
-    HotCounts.PROMOTIONS.add();
-    return true;
+    return isFound;
+  }
+
+  @Override
+  public void sweepIfNeeded() {
+    if (sentinel.refersTo(null) && Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
+      try {
+        sentinel = new WeakReference<>(new Object());
+        sweeps++;
+        long left = 0;
+        for (CellBlock block : CellRing.BLOCKS) {
+          left += block.sweep(sweeps);
+        }
+        weight = left;
+        held = left > LIGHT ? null : laps.get();
+      } finally {
+        sweeping = 0;
+      }
+    }
   }
 }

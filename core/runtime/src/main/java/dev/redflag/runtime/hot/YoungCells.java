@@ -3,7 +3,7 @@ package dev.redflag.runtime.hot;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ShadowTable;
-import dev.redflag.runtime.sync.SyncObject;
+import dev.redflag.runtime.shadow.Sweeper;
 import dev.redflag.runtime.thread.HotState;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.reflect.Array;
@@ -13,13 +13,13 @@ import jdk.internal.vm.annotation.ForceInline;
 /**
  * Rule 2: a short array or a JDK object that is first accessed at a hot site keeps its shadow words
  * in the {@link CellRing} instead of a table entry. An object without an identity hash has no
- * history, so that access cannot race. The cells serve that one thread at hot sites while they are
- * young. Any other access looks the object up in its table, and {@link Promotion} then moves the
- * words there.
+ * history, so that access cannot race. The cells serve that one thread at hot sites, until the ring
+ * reuses them. Any other access looks the object up in its table, and {@link Promotion} then moves
+ * the words there.
  */
 public final class YoungCells {
   /** The table entry of a longer array costs little in comparison with its words. */
-  private static final int MAX_LENGTH = 512;
+  static final int MAX_LENGTH = 512;
 
   /** The objects that a thread gives table entries first. Short-lived threads never use cells. */
   private static final int DELAY = HotSites.LIMITS.period() - 1;
@@ -29,7 +29,8 @@ public final class YoungCells {
 
   static {
     if (ON) {
-      ShadowTable.inheritFrom(new Promotion());
+      ShadowTable.inheritFrom(Promotion.INSTANCE);
+      Sweeper.add(Promotion.INSTANCE);
     }
   }
 
@@ -92,17 +93,6 @@ public final class YoungCells {
     return number != 0 && tryUpdate(t, number, first, to, step, site, write);
   }
 
-  /**
-   * Ends an object's time in its cells, because it is used as a monitor. A lock can hide the header
-   * from other threads, which would make a later {@link Promotion} expensive. The caller holds the
-   * monitor, which no thread has entered with this sync object before.
-   */
-  public static void onFirstEnter(Object monitor, SyncObject entry) {
-    if (ON && entry.hash() != 0 && CellHeaders.hasNumber(monitor, entry.hash())) {
-      (monitor.getClass().isArray() ? ShadowTable.ARRAYS : ShadowTable.STATES).get(monitor);
-    }
-  }
-
   /** Returns true if the thread has written a young JDK object in its present epoch. */
   public static boolean isWrittenNow(ThreadState t, Object object) {
     long number = ON ? ownNumber(t, CellHeaders.load(object)) : 0;
@@ -115,7 +105,6 @@ public final class YoungCells {
     long number = CellHeaders.number(header);
     boolean isOwn =
         CellHeaders.hasNumber(header)
-            && (CellRing.isYoung(number) || CellRing.isOpen(t.hot, number))
             && Memory.U.getLong(CellRing.address(number)) == CellRing.key(number, t.number);
     return isOwn ? number : 0;
   }
@@ -135,7 +124,7 @@ public final class YoungCells {
       state.objectsWithoutCells++;
       return false;
     }
-    boolean mayCreate = HotSites.mayUseCells(site) && !t.sharesNumber;
+    boolean mayCreate = length > 0 && !t.sharesNumber;
     long number = mayCreate ? CellRing.take(state, length + 1) : 0;
     if (number == 0 || !CellHeaders.isUsable(number)) {
       return false;
@@ -143,14 +132,16 @@ public final class YoungCells {
     long head = CellRing.address(number);
     long now = Epoch.at(t.useEpoch(), site);
     Memory.U.putLong(head, CellRing.key(number, t.number));
+    Memory.U.putLong(head + Long.BYTES, length);
     for (int i = from; i < to; i += step) {
       Memory.U.putLong(word(head + (i + 1L) * CellRing.CELL_BYTES, write), now);
     }
+    CellRing.add(object, number);
     if (!CellHeaders.tryNumber(object, number)) {
       return false;
     }
     HotCounts.YOUNG_OBJECTS.add();
-    Survivors.onCreate(object, number, site);
+
     Passes.remember(t, number, site);
     return true;
   }

@@ -3,8 +3,8 @@
  * dependencies. Each rule records the word that FastTrack would record, for the same location.
  *
  * <ol>
- *   <li>{@link dev.redflag.runtime.hot.OwnerStores}: a thread that is ordered after a location's
- *       words records its access with a plain store.
+ *   <li>{@link dev.redflag.runtime.hot.OwnerStores}: the thread that has made a location's latest
+ *       access records the next one with a plain store.
  *   <li>{@link dev.redflag.runtime.hot.YoungCells}: a young array or JDK object has its words in
  *       cells instead of a table entry.
  *   <li>{@link dev.redflag.runtime.hot.FrozenReads}: the reads of a variable that is no longer
@@ -16,7 +16,7 @@
  * <p>An object's header identifies its cells, and no cell number is used twice. A lost update can
  * remove a word, but never adds one.
  *
- * <h2>No race is lost, with two exceptions</h2>
+ * <h2>No race is lost, with one exception</h2>
  *
  * <p>A rule records only an access that is ordered after every conflicting one. Cells have one
  * user, and any other thread first moves their words to the table. That hand-over is exact: an
@@ -25,10 +25,13 @@
  * word. A fence lies between both pairs, so the word is copied, or the owner repeats its access in
  * the table.
  *
- * <p>The first exception is that rules 1 and 3 use no fence. If another thread's access overlaps
- * such a store in time, the two can miss each other. The second is that cells are reused. An owner
- * that uses an object after its youth moves it to the table, so only an object that is left alone
- * loses its history. {@link dev.redflag.runtime.hot.Survivors} makes that rare.
+ * <p>The ring reuses cells in the same way: it marks their keys, and then packs their words. A
+ * {@link dev.redflag.runtime.hot.Lap} keeps those until a phantom reference shows that the object
+ * is dead. So a history lives as long as its object.
+ *
+ * <p>The exception is that an owner's store and a frozen read use no fence. If another thread's
+ * first access overlaps such a store in time, the two can miss each other. Two threads of which
+ * neither is the owner cannot, because each looks at the other word again after a compare-and-set.
  */
 @NullMarked
 package dev.redflag.runtime.hot;

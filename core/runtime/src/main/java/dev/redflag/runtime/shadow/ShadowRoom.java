@@ -184,7 +184,7 @@ public final class ShadowRoom {
    * The JVM took shadows, since memory had run out: none is made until the heap eases, if it has
    * not eased by now.
    */
-  static void taken() {
+  public static void taken() {
     Heap heap = watched;
     full = heap == null || heap.used() >= part(heap, EASED);
     givenUp++; // by several threads at once perhaps: it is above zero at least
