@@ -102,7 +102,9 @@ class DeepChangesIT {
 
     assertThat(project.run("check", "rows=true").passed())
         .containsIgnoringCase("rehearsed 1 writing method");
-    assertThat(project.calls()).containsExactly("1 in stock, 0 archived");
+    assertThat(project.calls())
+        .as("the ordinary run and the rehearsal")
+        .containsExactly("1 in stock, 0 archived", "1 in stock, 0 archived");
   }
 
   @Test
@@ -152,7 +154,9 @@ class DeepChangesIT {
 
     String log = project.run("check", "rows=true").passed();
 
-    assertThat(project.calls()).containsExactly("2 2 [2] 2.0", "[1] {1=1} {1=[1]}");
+    assertThat(project.calls())
+        .as("the ordinary run and the rehearsal")
+        .containsExactly("2 2 [2] 2.0", "[1] {1=1} {1=[1]}", "2 2 [2] 2.0", "[1] {1=1} {1=[1]}");
     assertThat(
             Pattern.compile(
                     "it changes an object that Redflag cannot restore \\([^)]*\\): Views\\.(\\w+)")

@@ -288,6 +288,8 @@ class DeepFaultsIT {
     project.test(
         "@io.quarkus.test.junit.QuarkusTest public class LabelsTest { @javax.inject.Inject Labels labels; @Test public void adds() { labels.add(); } }");
 
+    project.run("test").passed(); // Quarkus downloads libraries, and the guard would refuse that.
+
     assertThat(project.run("check", "rows=true").failed())
         .contains("com.acme.Labels.add", "label")
         .doesNotContain("internal error", "does not support");

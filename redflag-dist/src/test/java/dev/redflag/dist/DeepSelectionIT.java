@@ -189,7 +189,11 @@ class DeepSelectionIT {
     if (project.isMaven()) {
       assertRepeatWipesOnlyScratch(
           project,
-          project.paste("redflag deep -- " + String.join(" ", Maven.command("test"))).failed());
+          project
+              .paste(
+                  "redflag deep --allowed-paths calls.log -- "
+                      + String.join(" ", Maven.command("test")))
+              .failed());
     }
   }
 
