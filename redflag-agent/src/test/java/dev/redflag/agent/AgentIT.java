@@ -160,6 +160,16 @@ class AgentIT {
     assertThat(outcome.stderr()).doesNotContain("DATA RACE");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"static", "field", "monitor", "element", "collection", "lock"})
+  void aHandlerOfAFullHeapGoesOn(String firstStep) {
+    Outcome outcome = watched().option("-Xmx32m").run("programs.Recovers", firstStep);
+
+    assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("recovered\n");
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.stderr()).doesNotContain("internal error", "the report failed");
+  }
+
   private static ForkedJvm small(ForkedJvm jvm) {
     return jvm.option("-Xss512k").option("-Xmx64m").option("-XX:+UseSerialGC");
   }

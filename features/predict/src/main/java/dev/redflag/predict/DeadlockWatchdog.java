@@ -105,7 +105,7 @@ final class DeadlockWatchdog implements Runnable {
       } catch (OutOfMemoryError e) {
         // This is the program's problem, and it may pass.
       } catch (RuntimeException | LinkageError e) {
-        Faults.caught("the deadlock watchdog", e);
+        Faults.caught(e);
       }
     }
   }

@@ -251,7 +251,7 @@ final class Rehearser implements RowEvents, Rehearsing {
                 record(chosen, result.after(guard == null ? null : guard.refusalAfter(refusals))));
       }
     } catch (RuntimeException | Error e) {
-      Faults.caught("the rehearsal of ", chosen.call.name(), e);
+      Faults.caught(chosen.call.name(), e);
     } finally {
       Hidden.run(turn::unlock);
     }

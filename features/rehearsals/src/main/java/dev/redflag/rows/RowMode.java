@@ -151,7 +151,7 @@ public final class RowMode implements Feature {
     } else if (roles.isTest(className)
         || ServiceCallWeaver.invokesHandlers(className)
         || MemoryWeaver.fillsCaches(className)) {
-      Faults.caught("the instrumentation of ", className, error);
+      Faults.caught(className, error);
     }
   }
 }

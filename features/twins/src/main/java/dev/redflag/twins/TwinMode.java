@@ -238,7 +238,7 @@ public final class TwinMode implements ClassFileTransformer, Feature {
               + error.getMessage()
               + "), so a race there may be missed.");
     } else {
-      Faults.caught("the instrumentation of ", className, error);
+      Faults.caught(className, error);
     }
   }
 }

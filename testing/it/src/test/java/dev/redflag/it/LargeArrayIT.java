@@ -53,7 +53,7 @@ class LargeArrayIT {
     assertThat(outcome.stderr())
         .contains(
             "Redflag: the heap had no room for shadow memory, so ",
-            " accesses to array elements and JDK objects were not checked",
+            " accesses were not checked",
             "give the JVM a larger -Xmx.");
     Findings findings = Findings.read(json());
     assertThat(findings.findings())

@@ -168,7 +168,7 @@ public final class BackgroundReports implements RaceSink, Runnable {
         task.run();
       }
     } catch (Throwable error) {
-      Faults.caught("report of a race", error);
+      Faults.caught(error);
     }
     clearCaptured();
   }

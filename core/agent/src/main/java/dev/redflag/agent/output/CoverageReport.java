@@ -137,7 +137,7 @@ public final class CoverageReport {
         + (unchecked == 0
             ? "earlier accesses to array elements and JDK objects were forgotten"
             : unchecked
-                + " accesses to array elements and JDK objects were not checked"
+                + " accesses were not checked"
                 + (ShadowRoom.givenUp() > 0 ? ", and earlier accesses were forgotten" : ""))
         + "; give the JVM a larger -Xmx";
   }

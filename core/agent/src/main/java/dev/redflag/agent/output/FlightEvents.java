@@ -21,7 +21,7 @@ final class FlightEvents {
           RaceEvent.tell(f);
         }
       } catch (Throwable e) {
-        Faults.caught("event of the Flight Recorder", e);
+        Faults.caught(e);
       }
     }
   }

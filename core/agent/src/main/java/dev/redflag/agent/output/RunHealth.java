@@ -69,10 +69,8 @@ final class RunHealth {
       notices.add(
           new Notice(
               Kind.INCOMPLETE,
-              "an internal error occurred, so races may have been missed (at "
-                  + Faults.where()
-                  + ": "
-                  + Faults.first()
+              "an internal error occurred, so races may have been missed ("
+                  + Faults.describeFirst()
                   + "; "
                   + Faults.count()
                   + " in all). Run with the option verbose for its"

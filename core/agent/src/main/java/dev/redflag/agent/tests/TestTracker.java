@@ -100,7 +100,7 @@ public final class TestTracker {
     try {
       return step.run(t);
     } catch (Throwable e) {
-      Faults.caught("an event of the test framework", e);
+      Faults.caught(e);
       return null;
     } finally {
       t.inRuntime = before;

@@ -33,7 +33,7 @@ public final class AllocationSiteHooks {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("allocation", error);
+      Faults.caught(error);
     }
   }
 
@@ -45,7 +45,7 @@ public final class AllocationSiteHooks {
         to.constructing(className, site, selectors);
       }
     } catch (Throwable error) {
-      Faults.caught("allocation", error);
+      Faults.caught(error);
     }
   }
 
@@ -57,7 +57,7 @@ public final class AllocationSiteHooks {
         to.initialized(object);
       }
     } catch (Throwable error) {
-      Faults.caught("allocation", error);
+      Faults.caught(error);
     }
   }
 }

@@ -81,7 +81,7 @@ public final class AtomicValueHooks {
         check(t, receiver, index, site, kind != PLAIN_READ, kind == WRITE);
       }
     } catch (Throwable error) {
-      Faults.caught("access to an atomic variable", error);
+      Faults.caught(error);
     }
   }
 
@@ -111,7 +111,7 @@ public final class AtomicValueHooks {
     try {
       check(t, call.atomic(), call.index(), call.site(), write, true);
     } catch (Throwable error) {
-      Faults.caught("access to an atomic variable", error);
+      Faults.caught(error);
     }
   }
 

@@ -70,7 +70,7 @@ public final class BulkSegmentHooks {
           };
       checkBytes(t, memory, from, bytes, write, site);
     } catch (Throwable error) {
-      Faults.caught("bulk access to a memory segment", error);
+      Faults.caught(error);
     }
   }
 

@@ -99,8 +99,7 @@ public final class CallHooks {
   }
 
   private static void lost(CallRule rule, Throwable error) {
-    Faults.lostOrder(error);
-    Faults.caught("rule of ", rule.method(), error);
+    Faults.lostOrder(rule.method(), error);
   }
 
   /** Before a method returns a reference, or nothing. */

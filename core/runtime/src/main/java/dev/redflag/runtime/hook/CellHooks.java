@@ -69,7 +69,6 @@ public final class CellHooks {
       t.writing = sync;
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("atomic write", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -103,7 +102,6 @@ public final class CellHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("atomic read", error);
     }
   }
 
@@ -129,7 +127,6 @@ public final class CellHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("write by a field updater", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -157,7 +154,6 @@ public final class CellHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("read by a field updater", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -198,7 +194,6 @@ public final class CellHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("fence", error);
     }
   }
 
@@ -233,7 +228,6 @@ public final class CellHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("atomic write", error);
     } finally {
       t.writing = null;
       sync.unlock();

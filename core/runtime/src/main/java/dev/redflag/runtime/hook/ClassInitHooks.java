@@ -46,7 +46,6 @@ public final class ClassInitHooks {
       recordFirstUse(t, classNumber);
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("class initializer", error);
     }
   }
 
@@ -78,7 +77,6 @@ public final class ClassInitHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("class initialized by name", error);
     }
   }
 
@@ -118,7 +116,6 @@ public final class ClassInitHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("class use", error);
     }
   }
 

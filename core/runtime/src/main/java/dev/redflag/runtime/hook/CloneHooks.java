@@ -47,7 +47,7 @@ public final class CloneHooks {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("clone", error);
+      Faults.caught(error);
     }
   }
 

@@ -124,7 +124,7 @@ public final class ElementHooks {
       }
       findAndCheck(array, index, site, t, moment);
     } catch (Throwable error) {
-      Faults.caught("access to an array element", error);
+      Faults.caught(error);
     }
   }
 

@@ -133,7 +133,7 @@ public final class FieldHooks {
       Stacks.remember(t, site);
       return word;
     } catch (Throwable error) {
-      Faults.caught("write of a field", error);
+      Faults.caught(error);
       return Epoch.NONE;
     }
   }
@@ -239,7 +239,7 @@ public final class FieldHooks {
       recordRead(t, target, site);
       Values.note(t, added, target, -1, site, Moment.READ);
     } catch (Throwable error) {
-      Faults.caught("read of a field", error);
+      Faults.caught(error);
     }
   }
 
@@ -253,7 +253,7 @@ public final class FieldHooks {
       recordWrite(t, target, site, moment);
       Values.note(t, added, target, -1, site, moment);
     } catch (Throwable error) {
-      Faults.caught("write of a field", error);
+      Faults.caught(error);
     }
   }
 

@@ -38,7 +38,6 @@ public final class FinalizerHooks {
       tell(t, object);
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("finalizer", error);
     } finally {
       t.inRuntime = outer;
     }

@@ -95,7 +95,6 @@ public final class HandleHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("access by handle", error);
     }
   }
 
@@ -119,7 +118,6 @@ public final class HandleHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("access to a memory segment", error);
     }
   }
 
@@ -305,7 +303,6 @@ public final class HandleHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("access by handle", error);
     } finally {
       leave(t);
     }
@@ -360,7 +357,6 @@ public final class HandleHooks {
       HandleTargets.adapted((MethodHandle) made, (VarHandle) handle, AccessModes.of(name));
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("handle", error);
     } finally {
       t.inRuntime = outer;
     }
@@ -384,7 +380,6 @@ public final class HandleHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("handle", error);
     } finally {
       t.inRuntime = outer;
     }

@@ -59,7 +59,7 @@ public final class HiddenClasses {
           by.concerns(host, bytes) ? by.weave(host, new CallChain().frames(), bytes) : null;
       return woven == null ? bytes : woven;
     } catch (Throwable error) {
-      Faults.caught("weaving of a hidden class", error);
+      Faults.caught(error);
       return bytes;
     } finally {
       t.inRuntime = outer;

@@ -117,7 +117,7 @@ public final class IndirectCalls {
       }
       effects = known.find(owner, name, descriptor(parameters, returned), isStatic);
     } catch (Throwable error) {
-      Faults.caught("call by reflection", error);
+      Faults.caught(error);
       return null;
     } finally {
       t.inRuntime = outer;
@@ -200,7 +200,7 @@ public final class IndirectCalls {
         return null; // it throws
       }
     } catch (Throwable error) {
-      Faults.caught("call by handle", error);
+      Faults.caught(error);
       return null;
     } finally {
       t.inRuntime = outer;
@@ -242,7 +242,7 @@ public final class IndirectCalls {
         DerivedHandle.spread(m, f, position, spread);
       }
     } catch (Throwable error) {
-      Faults.caught("handle that is made of another", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }
@@ -265,7 +265,7 @@ public final class IndirectCalls {
       Object kept = effects.before(receiver, arguments, site);
       return new Call(effects, kept, receiver, arguments, site);
     } catch (Throwable error) {
-      Faults.caught("indirect call", error);
+      Faults.caught(error);
       return null;
     }
   }
@@ -276,7 +276,7 @@ public final class IndirectCalls {
       try {
         call.effects.after(call.kept, call.receiver, call.arguments, result, call.site);
       } catch (Throwable error) {
-        Faults.caught("indirect call", error);
+        Faults.caught(error);
       }
     }
   }

@@ -73,7 +73,7 @@ public final class JdkWaits {
         count(t, trace.frames());
       }
     } catch (Throwable error) {
-      Faults.caught("wait without a rule", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }

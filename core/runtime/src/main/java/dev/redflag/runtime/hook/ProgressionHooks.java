@@ -122,7 +122,7 @@ public final class ProgressionHooks {
         CheckedRanges.noteRepetition(t, FAST_PATH, shadow, first, write);
       }
     } catch (Throwable error) {
-      Faults.caught("access to a range of an array", error);
+      Faults.caught(error);
     }
   }
 

@@ -127,7 +127,7 @@ public final class RangeHooks {
         CheckedRanges.add(t, shadow, begin, end, write);
       }
     } catch (Throwable error) {
-      Faults.caught("access to a range of an array", error);
+      Faults.caught(error);
     }
   }
 

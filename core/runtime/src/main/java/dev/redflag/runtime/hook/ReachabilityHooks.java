@@ -38,7 +38,6 @@ public final class ReachabilityHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("constructor", error);
     }
   }
 
@@ -54,7 +53,6 @@ public final class ReachabilityHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("reachability fence", error);
     }
   }
 
@@ -74,7 +72,6 @@ public final class ReachabilityHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("reference", error);
     }
   }
 }

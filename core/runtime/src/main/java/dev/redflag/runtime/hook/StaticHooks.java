@@ -141,7 +141,7 @@ public final class StaticHooks {
       }
       Values.note(t, added, null, -1, site, moment);
     } catch (Throwable error) {
-      Faults.caught("access to a static field", error);
+      Faults.caught(error);
     }
   }
 

@@ -54,7 +54,6 @@ public final class SyncHooks {
       }
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("monitor enter", error);
     }
   }
 
@@ -85,8 +84,7 @@ public final class SyncHooks {
         }
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("monitor enter", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -130,7 +128,6 @@ public final class SyncHooks {
       throw overflow;
     } catch (Throwable error) {
       Faults.lostOrder(error);
-      Faults.caught("monitor exit", error);
     }
   }
 
@@ -151,8 +148,7 @@ public final class SyncHooks {
         sync.wasAwaited = true;
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("wait", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -173,8 +169,7 @@ public final class SyncHooks {
         }
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("wait", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -197,8 +192,7 @@ public final class SyncHooks {
         DETECTOR.release(t, t.monitors.syncOf(monitor), EdgeKind.SIGNAL);
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("notify", error);
+      Faults.caughtOrdering(error);
     }
   }
 

@@ -35,7 +35,7 @@ public final class UnmodelledHooks {
         PossibleEdges.acquire(t, channel, acquiringCall);
       }
     } catch (Throwable error) {
-      Faults.caught("call without a rule", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }
@@ -54,7 +54,7 @@ public final class UnmodelledHooks {
     try {
       NativeIo.record(t, method, role);
     } catch (Throwable error) {
-      Faults.caught("call of a native method", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }

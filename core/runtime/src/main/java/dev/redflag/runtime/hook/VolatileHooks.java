@@ -64,8 +64,7 @@ public final class VolatileHooks {
         FieldHooks.readField(target, site);
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("volatile read", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -104,8 +103,7 @@ public final class VolatileHooks {
         acquire(t, sync);
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("volatile read", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -120,8 +118,7 @@ public final class VolatileHooks {
         DETECTOR.release(t, get(target, syncOffset), EdgeKind.VOLATILE);
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("volatile write", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -159,8 +156,7 @@ public final class VolatileHooks {
         FieldHooks.writeField(target, site);
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("volatile write", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -184,8 +180,7 @@ public final class VolatileHooks {
         FieldUses.onVolatileAccess(t, b, b.staticSync);
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("static volatile write", error);
+      Faults.caughtOrdering(error);
     }
   }
 
@@ -222,8 +217,7 @@ public final class VolatileHooks {
         }
       }
     } catch (Throwable error) {
-      Faults.lostOrder(error);
-      Faults.caughtOrdering("static access", error);
+      Faults.caughtOrdering(error);
     }
   }
 

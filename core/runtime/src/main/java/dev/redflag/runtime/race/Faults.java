@@ -4,34 +4,35 @@ import dev.redflag.runtime.shadow.ShadowRoom;
 
 /**
  * Errors of our own, caught at a hook's edge: counted, the first one told, never thrown into the
- * program.
+ * program. The heap may be full, so a handler must allocate nothing. That excludes string literals,
+ * which the JVM creates at their first use.
  */
 public final class Faults {
   private static volatile int count;
   private static volatile Throwable first;
-  private static volatile String where;
 
-  /** What of the place, or an empty text. */
-  private static volatile String what;
+  /** The class or method that was being handled at the first error, or null. */
+  private static volatile String subject;
 
   private Faults() {}
 
   /**
-   * Notes an error. A stack that overflowed in a hook is the program's doing: it is only counted. A
-   * thread that is stopped ({@code Thread.stop} of JDK 17) while it runs a hook stops.
+   * Notes an error. A stack that overflowed in a hook, or a full heap, is the program's doing: it
+   * is only counted. A thread that is stopped ({@code Thread.stop} of JDK 17) while it runs a hook
+   * stops.
    */
-  public static void caught(String place, Throwable error) {
-    caught(place, "", error);
+  public static void caught(Throwable error) {
+    caught(null, error);
   }
 
-  /**
-   * The same.
-   *
-   * @param of what of the place; the two are joined when they are told
-   */
-  public static void caught(String place, String of, Throwable error) {
+  /** Notes an error that occurred while a class or a method of that name was handled. */
+  public static void caught(String name, Throwable error) {
     if (error instanceof StackOverflowError) {
       DroppedChecks.overflows++;
+      return;
+    }
+    if (error instanceof OutOfMemoryError) {
+      ShadowRoom.leftOut();
       return;
     }
     if (error instanceof Error stopped && isThreadDeath(error)) {
@@ -41,8 +42,7 @@ public final class Faults {
       count++;
       if (first == null) {
         first = error;
-        where = place;
-        what = of;
+        subject = name;
       }
     }
   }
@@ -52,21 +52,27 @@ public final class Faults {
    * then does not do what was to be ordered, or does not see its result. To go on without the order
    * would make false alarms.
    */
-  public static void caughtOrdering(String place, Throwable error) {
+  public static void caughtOrdering(Throwable error) {
     if (error instanceof StackOverflowError overflow) {
       throw overflow;
     }
-    caught(place, error);
+    lostOrder(error);
   }
 
   /**
-   * To be called first where an error was caught in what orders threads, or may: where memory ran
-   * out, the order is lost, and what seems to be a race from then on need not be one. Takes nothing
-   * but the error, since even a text that is named for the first time has to be made.
+   * Notes an error in what orders threads, or may: where memory ran out, the order is lost, and
+   * what seems to be a race from then on need not be one.
    */
   public static void lostOrder(Throwable error) {
+    lostOrder(null, error);
+  }
+
+  /** Notes an error that may have lost the happens-before edge of a JDK method of that name. */
+  public static void lostOrder(String method, Throwable error) {
     if (error instanceof OutOfMemoryError) {
       ShadowRoom.giveUpOrder();
+    } else {
+      caught(method, error);
     }
   }
 
@@ -89,9 +95,13 @@ public final class Faults {
     return first;
   }
 
-  /** The place of the first error, or null. */
-  public static String where() {
-    String place = where;
-    return place == null ? null : place + what;
+  /** Describes the first error and its place. There must be one. */
+  public static String describeFirst() {
+    StringBuilder text = new StringBuilder().append(first);
+    StackTraceElement[] frames = first.getStackTrace();
+    if (frames.length > 0) {
+      text.append(" at ").append(frames[0]);
+    }
+    return (subject == null ? text : text.append(", for ").append(subject)).toString();
   }
 }

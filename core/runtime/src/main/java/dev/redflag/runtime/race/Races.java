@@ -233,17 +233,17 @@ public final class Races {
       String variable = b.declaringName + "." + b.field.name();
       record(t, kind, variable, -1, site, moment.writes(), target, moment);
     } catch (Throwable error) {
-      failToReport(site, "report of a field", error);
+      failToReport(site, error);
     } finally {
       t.inRuntime = outer;
     }
   }
 
-  private static void failToReport(int site, String place, Throwable error) {
+  private static void failToReport(int site, Throwable error) {
     if (error instanceof StackOverflowError) {
       OVERFLOWED[site & (OVERFLOWED.length - 1)] = site;
     }
-    Faults.caught(place, error);
+    Faults.caught(error);
   }
 
   /** Returns a site that has raced without a record, because the stack was full; or else null. */
@@ -283,7 +283,7 @@ public final class Races {
       Binding b = SiteBindings.binding(site);
       record(t, null, b.declaringName, b.field, site, write);
     } catch (Throwable error) {
-      failToReport(site, "report of a field", error);
+      failToReport(site, error);
     } finally {
       t.inRuntime = outer;
     }
@@ -311,7 +311,7 @@ public final class Races {
     try {
       record(t, target, declaring, field, site, write);
     } catch (Throwable error) {
-      failToReport(site, "report of a field", error);
+      failToReport(site, error);
     } finally {
       t.inRuntime = outer;
     }
@@ -346,7 +346,7 @@ public final class Races {
       String type = array.getClass().getTypeName();
       record(t, LocationKind.ARRAY, type, index, site, write, array, moment);
     } catch (Throwable error) {
-      failToReport(site, "report of an array element", error);
+      failToReport(site, error);
     } finally {
       t.inRuntime = outer;
     }
@@ -373,7 +373,7 @@ public final class Races {
       boolean writes = write || t.jdk.readsForWrite || (call != null && "put".equals(call.field()));
       record(t, LocationKind.OBJECT, owner, -1, site, writes, object, null);
     } catch (Throwable error) {
-      failToReport(site, "report of an object", error);
+      failToReport(site, error);
     } finally {
       t.inRuntime = outer;
     }

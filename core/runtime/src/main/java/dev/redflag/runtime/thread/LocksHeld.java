@@ -1,10 +1,18 @@
 package dev.redflag.runtime.thread;
 
 import dev.redflag.runtime.sync.SyncObject;
+import java.util.HashMap;
+import java.util.Map;
 
-/** The locks that a thread holds, in the order taken, with mode and depth. Owned by its thread. */
+/**
+ * The locks that a thread holds, with mode and depth. They are in the order taken, unless there
+ * were more than {@link #SCANNED} and one was released early. Owned by its thread.
+ */
 public final class LocksHeld {
   private static final Held[] NONE = {};
+
+  /** The locks that a search compares one by one. The later ones have an index. */
+  private static final int SCANNED = 32;
 
   /** A lock that is held; used again and again. */
   private static final class Held {
@@ -16,6 +24,9 @@ public final class LocksHeld {
 
   /** The first {@link #size} are of locks held; the others are of some given back, or of none. */
   private Held[] held = NONE;
+
+  private Map<SyncObject, Integer> exclusiveIndex;
+  private Map<SyncObject, Integer> sharedIndex;
 
   private int size;
   private int acquisitions;
@@ -29,6 +40,9 @@ public final class LocksHeld {
     }
     if (size == held.length) {
       grow();
+    }
+    if (size >= SCANNED) {
+      index(isShared).put(lock, size);
     }
     acquisitions++;
     Held h = held[size++];
@@ -51,17 +65,46 @@ public final class LocksHeld {
     if (--h.depth > 0) {
       return false;
     }
-    size--;
-    if (i < size) { // not the one taken last
+    if (size > SCANNED) {
+      replaceByLast(i);
+    } else if (i < --size) { // not the one taken last
       System.arraycopy(held, i + 1, held, i, size - i);
       held[size] = h;
     }
     return true;
   }
 
+  /** Removes a lock in constant time. An error in a call here loses no lock that is still held. */
+  private void replaceByLast(int i) {
+    Held removed = held[i];
+    Held last = held[size - 1];
+    if (i >= SCANNED) {
+      index(last.shared).put(last.lock, i);
+    }
+    held[i] = last;
+    held[--size] = removed;
+    Held unindexed = i >= SCANNED ? removed : last;
+    index(unindexed.shared).remove(unindexed.lock);
+  }
+
+  private Map<SyncObject, Integer> index(boolean isShared) {
+    if (sharedIndex == null) {
+      exclusiveIndex = new HashMap<>();
+      sharedIndex = new HashMap<>();
+    }
+    return isShared ? sharedIndex : exclusiveIndex;
+  }
+
   private int find(SyncObject lock, boolean isShared) {
     Held[] all = held;
-    for (int i = size - 1; i >= 0; i--) {
+    if (size > SCANNED) {
+      Integer i = index(isShared).get(lock);
+      // An error can have left an index of a lock that is not held.
+      if (i != null && i < size && all[i].lock == lock && all[i].shared == isShared) {
+        return i;
+      }
+    }
+    for (int i = Math.min(size, SCANNED) - 1; i >= 0; i--) {
       Held h = all[i];
       if (h.lock == lock && h.shared == isShared) {
         return i;
@@ -92,22 +135,18 @@ public final class LocksHeld {
 
   /** Returns the site of the innermost hold of a lock, or 0 if it is not held. */
   public int siteOf(SyncObject lock) {
-    for (int i = size - 1; i >= 0; i--) {
-      if (lock(i) == lock) {
-        return site(i);
-      }
-    }
-    return 0;
+    int i = Math.max(find(lock, false), find(lock, true));
+    return i < 0 ? 0 : site(i);
   }
 
-  /** Returns true if a thread has ever waited on one of the monitors that are held. */
+  /** Returns false if no thread has ever waited on a monitor that is held, and few are held. */
   public boolean anyWasAwaited() {
-    for (int i = 0; i < size; i++) {
+    for (int i = 0; i < size && i < SCANNED; i++) {
       if (lock(i).wasAwaited) {
         return true;
       }
     }
-    return false;
+    return size > SCANNED;
   }
 
   /** Returns a number that changes whenever the thread takes a lock. Any thread may read it. */

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.runtime.sync.SyncObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocksHeldTest {
   private record Held(SyncObject lock, boolean shared) {}
@@ -38,6 +42,23 @@ class LocksHeldTest {
   @Test
   void givingBackWhatIsNotHeldCounts() {
     assertThat(new LocksHeld().released(new SyncObject(), false)).isTrue();
+  }
+
+  /** A search through all held locks would take hours here. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void holdsAMillionLocksAndReleasesThemInEitherOrder(boolean isFirstReleasedFirst) {
+    List<SyncObject> locks =
+        new ArrayList<>(Stream.generate(SyncObject::new).limit(1_000_000).toList());
+    LocksHeld held = new LocksHeld();
+
+    assertThat(locks).allMatch(lock -> held.taken(lock, 7, false));
+    assertThat(locks).allMatch(lock -> !held.taken(lock, 8, false) && !held.released(lock, false));
+    if (!isFirstReleasedFirst) {
+      Collections.reverse(locks);
+    }
+    assertThat(locks).allMatch(lock -> held.siteOf(lock) == 7 && held.released(lock, false));
+    assertThat(held.size()).isZero();
   }
 
   @Test

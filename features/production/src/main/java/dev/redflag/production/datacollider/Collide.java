@@ -225,7 +225,7 @@ public final class Collide implements SiteRun {
     } catch (InterruptedException e) {
       // nobody has reason to interrupt it
     } catch (Throwable error) {
-      Faults.caught("sampling", error);
+      Faults.caught(error);
       says.accept("sampling stopped because of an internal error: " + error + ".");
     }
     end();

@@ -1,6 +1,5 @@
 package dev.redflag.twins.shared;
 
-import dev.redflag.agent.context.CallStack;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
@@ -52,21 +51,11 @@ public final class Hidden {
     } catch (StackOverflowError e) {
       return fallback; // The program is about to get its own.
     } catch (RuntimeException | Error e) {
-      // Without memory, only the error itself can be noted.
-      Faults.caught(e instanceof OutOfMemoryError ? "a repeated test" : callerName(), e);
+      Faults.caught(e);
       return fallback;
     } finally {
       t.inRuntime = outer;
     }
-  }
-
-  /** Returns the name of the class that has asked for the hidden work. */
-  private static String callerName() {
-    return CallStack.trace().stream()
-        .map(StackTraceElement::getClassName)
-        .filter(name -> !name.equals(Hidden.class.getName()))
-        .findFirst()
-        .orElse("a repeated test");
   }
 
   /** Runs a step. If it fails, the run cannot pass. */

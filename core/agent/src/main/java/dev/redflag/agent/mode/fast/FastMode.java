@@ -54,7 +54,7 @@ public final class FastMode implements ClassFileTransformer {
       } catch (InterruptedException e) {
         // The program may interrupt all threads. This one goes on.
       } catch (RuntimeException | Error e) {
-        Faults.caught("re-arming", e);
+        Faults.caught(e);
       }
     }
   }

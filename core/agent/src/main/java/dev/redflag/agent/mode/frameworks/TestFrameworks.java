@@ -64,7 +64,7 @@ public final class TestFrameworks implements Feature, TestListener {
   @Override
   public void reportFailure(String className, Throwable error) {
     if (TestFrameworkWeaver.concerns(className)) {
-      Faults.caught("the instrumentation of ", className, error);
+      Faults.caught(className, error);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
 import dev.redflag.runtime.work.RunningTests;
 import java.lang.ref.WeakReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.internal.ref.CleanerFactory;
 
 /**
@@ -20,6 +21,9 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
 
   private final HeapGrowth growth = new HeapGrowth(this);
   private long last = System.nanoTime();
+
+  /** Set if the heap was too full to ask for the next notification. */
+  private final AtomicBoolean hasStopped = new AtomicBoolean();
 
   /** From now on it is swept. Where the JVM has no such thread, insertions alone sweep. */
   void begin() {
@@ -37,6 +41,15 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
 
   @Override
   public void run() {
+    try {
+      sweep();
+      enter();
+    } catch (OutOfMemoryError e) {
+      hasStopped.set(true);
+    }
+  }
+
+  private void sweep() {
     Sweeper.stay();
     ShadowTable.renewWhereTaken();
     ShadowRoom.look(this);
@@ -46,7 +59,6 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
       Sweeper.sweep();
     }
     shadowsGrew();
-    enter();
   }
 
   /**
@@ -55,6 +67,9 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
    */
   @Override
   public void shadowsGrew() {
+    if (hasStopped.getAndSet(false)) {
+      enter();
+    }
     if (RunningTests.isAnyRunning()) {
       growth.checkDuringTest(ShadowRoom.created());
     } else {

@@ -66,7 +66,7 @@ public final class BulkCalls {
       int length = Array.getLength(array);
       access(array, effect.form().from(a), effect.form().to(a, b, length), effect.write(), site);
     } catch (Throwable error) {
-      Faults.caught("access to a range of an array", error);
+      Faults.caught(error);
     }
   }
 
@@ -144,7 +144,7 @@ public final class BulkCalls {
         RangeHooks.writeRange(array, 0, shownEnd(elements), site);
       }
     } catch (Throwable error) {
-      Faults.caught("access to a range of an array", error);
+      Faults.caught(error);
     }
   }
 
@@ -172,7 +172,7 @@ public final class BulkCalls {
         CloneHooks.cloned(original, clone, site);
       }
     } catch (Throwable error) {
-      Faults.caught("clone", error);
+      Faults.caught(error);
     }
   }
 
@@ -217,7 +217,7 @@ public final class BulkCalls {
         deepCompared((Object[]) other, site);
       }
     } catch (Throwable error) {
-      Faults.caught("comparison of arrays", error);
+      Faults.caught(error);
     }
   }
 
@@ -255,7 +255,7 @@ public final class BulkCalls {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("search in an array", error);
+      Faults.caught(error);
     }
   }
 
@@ -285,7 +285,7 @@ public final class BulkCalls {
       RangeHooks.readRange(array, from, end, site);
       return copy;
     } catch (Throwable error) {
-      Faults.caught("change of a range of an array", error);
+      Faults.caught(error);
       return null;
     }
   }
@@ -310,7 +310,7 @@ public final class BulkCalls {
         RangeHooks.writeRange(array, from + first, from + i + 1, site);
       }
     } catch (Throwable error) {
-      Faults.caught("change of a range of an array", error);
+      Faults.caught(error);
     }
   }
 

@@ -153,7 +153,7 @@ public final class LockedArrays {
       }
       lent.takeBack(array);
     } catch (Throwable error) {
-      Faults.caught("array that is read under a lock", error);
+      Faults.caught(error);
     }
   }
 
@@ -167,7 +167,7 @@ public final class LockedArrays {
           lent.begin(LoneMonitors.entryOf(t, monitor), from);
         }
       } catch (Throwable error) {
-        Faults.caught("array that is written under a lock", error);
+        Faults.caught(error);
       }
     }
   }
@@ -191,7 +191,7 @@ public final class LockedArrays {
       }
       lent.end();
     } catch (Throwable error) {
-      Faults.caught("array that is written under a lock", error);
+      Faults.caught(error);
     }
   }
 

@@ -50,7 +50,7 @@ public final class WrappedArrays {
     try {
       STREAMS.get(stream).site = site;
     } catch (Throwable error) {
-      Faults.caught("stream on an array", error);
+      Faults.caught(error);
     }
   }
 
@@ -76,7 +76,7 @@ public final class WrappedArrays {
         LockedArrays.accessUnder(t, lock, array, from, to, known.site, false);
       }
     } catch (Throwable error) {
-      Faults.caught("read of a stream's array", error);
+      Faults.caught(error);
     }
   }
 
@@ -98,7 +98,7 @@ public final class WrappedArrays {
         LockedArrays.accessUnder(t, packet, array, from, to, site, received);
       }
     } catch (Throwable error) {
-      Faults.caught("array of a packet", error);
+      Faults.caught(error);
     }
   }
 

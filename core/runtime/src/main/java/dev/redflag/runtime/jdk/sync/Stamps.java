@@ -77,7 +77,7 @@ public final class Stamps {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("end of an optimistic read", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }

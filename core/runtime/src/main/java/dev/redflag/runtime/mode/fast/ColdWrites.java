@@ -51,7 +51,7 @@ public final class ColdWrites {
       try {
         request(site);
       } catch (Throwable error) {
-        Faults.caught("counting of an access", error);
+        Faults.caught(error);
       }
     }
     return check != 0;

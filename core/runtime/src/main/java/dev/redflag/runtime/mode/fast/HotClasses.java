@@ -63,7 +63,7 @@ public final class HotClasses {
         RETIRED[classNumber] = true;
       }
     } catch (Throwable error) {
-      Faults.caught("class use", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }

@@ -155,7 +155,7 @@ public final class Retirement {
         retire(page, site);
       }
     } catch (Throwable error) {
-      Faults.caught("counting of an access", error);
+      Faults.caught(error);
     }
     return 0;
   }

@@ -98,7 +98,7 @@ public final class Watchdog implements Runnable {
           tick(scheduler, start);
           Turns.dispatch(null);
         } catch (RuntimeException e) {
-          Faults.caught("a tick of the watchdog", e); // If it died, no stall would ever end.
+          Faults.caught(e); // If it died, no stall would ever end.
         }
       }
     }

@@ -25,7 +25,7 @@ public final class ScheduleHooks {
       try {
         DETECTOR.lockCall(t, site, tries);
       } catch (Throwable error) {
-        Faults.caught("a call of a lock", error);
+        Faults.caught(error);
       }
     }
   }
@@ -38,7 +38,7 @@ public final class ScheduleHooks {
       try {
         DETECTOR.unobserved(t, effect);
       } catch (Throwable error) {
-        Faults.caught("a call of unobserved code", error);
+        Faults.caught(error);
       }
     }
   }
@@ -60,7 +60,7 @@ public final class ScheduleHooks {
     try {
       return outer ? Unobserved.NOTHING : LISTENER.visibility(receiver.getClass());
     } catch (Throwable error) {
-      Faults.caught("the class of a receiver", error);
+      Faults.caught(error);
       return Unobserved.COMMUNICATES;
     } finally {
       t.inRuntime = outer;
@@ -85,7 +85,7 @@ public final class ScheduleHooks {
         LISTENER.containerCall(t, container, key, call);
       }
     } catch (Throwable error) {
-      Faults.caught("a call of a thread-safe container", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }
@@ -105,7 +105,7 @@ public final class ScheduleHooks {
         LISTENER.arrive(t, target, key, parties);
       }
     } catch (Throwable error) {
-      Faults.caught("a steering point", error);
+      Faults.caught(error);
     } finally {
       t.inRuntime = outer;
     }

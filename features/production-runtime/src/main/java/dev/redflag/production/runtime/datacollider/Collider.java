@@ -339,7 +339,7 @@ public final class Collider extends PauseEngine {
         passArmed(number, base, index, bits, value);
       }
     } catch (Throwable error) {
-      Faults.caught("a sampled access", error);
+      Faults.caught(error);
     } finally {
       if (restricted != null) {
         restricted.inRuntime = false;

@@ -257,7 +257,7 @@ public final class Escape {
       SHARED[((int) thread & (COUNTERS - 1)) * STRIDE] += count; // a lost count does not matter
     } catch (Throwable e) { // no memory, no stack: what was not reached is local in name only
       shareEverything();
-      Faults.caught("escape analysis", e);
+      Faults.caught(e);
     }
   }
 }

@@ -464,7 +464,7 @@ public final class Chaser extends PauseEngine {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("a wait", error);
+      Faults.caught(error);
     } finally {
       if (restricted != null) {
         restricted.inRuntime = false;
@@ -510,7 +510,7 @@ public final class Chaser extends PauseEngine {
         check(site, place, bits, value);
       }
     } catch (Throwable error) {
-      Faults.caught("a check", error);
+      Faults.caught(error);
     } finally {
       if (restricted != null) {
         restricted.inRuntime = false;

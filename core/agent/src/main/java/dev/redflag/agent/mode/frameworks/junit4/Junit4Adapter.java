@@ -108,7 +108,7 @@ public final class Junit4Adapter implements FrameworkAdapter {
             "fireTestFailure",
             failure.getConstructors()[0].newInstance(event.value(), error));
       } catch (Throwable e) {
-        Faults.caught("the failure of a test", e);
+        Faults.caught(e);
       }
     }
   }

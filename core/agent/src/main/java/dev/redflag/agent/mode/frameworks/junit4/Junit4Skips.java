@@ -133,7 +133,7 @@ record Junit4Skips(TestControls controls) {
             .invoke(notifier, description);
       }
     } catch (ReflectiveOperationException e) {
-      Faults.caught("the report of a skipped test", e);
+      Faults.caught(e);
     }
   }
 }

@@ -45,7 +45,7 @@ public final class BufferCalls {
       boolean write = (flags & WRITES) != 0;
       BufferElements.range(t, buffer, index, other, offset, length, whole, write, site);
     } catch (Throwable error) {
-      Faults.caught("call on a buffer", error);
+      Faults.caught(error);
     }
   }
 }

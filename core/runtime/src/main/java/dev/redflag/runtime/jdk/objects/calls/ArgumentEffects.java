@@ -47,7 +47,7 @@ public final class ArgumentEffects {
     try {
       checkOutcome(t, other, argument, result, StateTable.whole(number).outcome(), site);
     } catch (Throwable error) {
-      Faults.caught("call that was given an object", error);
+      Faults.caught(error);
     }
   }
 

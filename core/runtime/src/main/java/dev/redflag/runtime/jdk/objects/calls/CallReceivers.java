@@ -79,7 +79,7 @@ public final class CallReceivers {
     try {
       return find(c, StateTable.method(number));
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
       return 0;
     } finally {
       t.inRuntime = outer;

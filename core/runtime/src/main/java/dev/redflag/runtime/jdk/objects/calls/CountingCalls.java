@@ -85,7 +85,7 @@ public final class CountingCalls {
         Views.writeStructure(t, receiver, effect, site);
       }
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
     }
   }
 

@@ -25,7 +25,7 @@ public final class ModelVectors {
         StateChecks.checkStructure(t, vector, NAME, write, site);
       }
     } catch (Throwable error) {
-      Faults.caught("call in a Swing model", error);
+      Faults.caught(error);
     }
   }
 }

@@ -55,7 +55,7 @@ public final class MovingCalls {
         case OWNER, BUFFER, ARRAY, VIEW -> checkAndCopy(t, receiver, effect, method, site);
       };
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
       return null;
     }
   }
@@ -121,7 +121,7 @@ public final class MovingCalls {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
     }
   }
 }

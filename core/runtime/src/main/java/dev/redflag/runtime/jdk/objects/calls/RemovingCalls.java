@@ -45,7 +45,7 @@ public final class RemovingCalls {
         Views.writeStructure(t, collection, effect, call.site);
       }
     } catch (Throwable error) {
-      Faults.caught("removal from a collection", error);
+      Faults.caught(error);
     }
   }
 

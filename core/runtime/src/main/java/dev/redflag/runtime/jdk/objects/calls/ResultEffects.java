@@ -90,7 +90,7 @@ public final class ResultEffects {
         checkOutcome(t, receiver, effect, argument, result, method, site);
       }
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
     }
   }
 

@@ -124,7 +124,7 @@ public final class StateCalls {
         checkOwner(t, receiver, call, index, site);
       }
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
     }
   }
 

@@ -43,7 +43,7 @@ public final class StreamCalls {
         readPart(t, part, skips, site);
       }
     } catch (Throwable error) {
-      Faults.caught("stream", error);
+      Faults.caught(error);
     }
   }
 

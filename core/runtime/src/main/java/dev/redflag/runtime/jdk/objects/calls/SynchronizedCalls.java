@@ -122,7 +122,7 @@ public final class SynchronizedCalls {
         Views.accessTargetElements(t, receiver, false, 0, OPEN, site);
       }
     } catch (Throwable error) {
-      Faults.caught("wrapper that is gone through", error);
+      Faults.caught(error);
     }
   }
 

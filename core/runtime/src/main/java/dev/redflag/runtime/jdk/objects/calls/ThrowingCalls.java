@@ -69,7 +69,7 @@ public final class ThrowingCalls {
       }
       return token;
     } catch (Throwable error) {
-      Faults.caught("call that may throw", error);
+      Faults.caught(error);
       return NOT_TRACKED;
     }
   }
@@ -104,7 +104,7 @@ public final class ThrowingCalls {
       tried.expectCallback(token, t);
       return token;
     } catch (Throwable error) {
-      Faults.caught("stream", error);
+      Faults.caught(error);
       return NOT_TRACKED;
     }
   }
@@ -149,7 +149,7 @@ public final class ThrowingCalls {
         checkChanges(t, call.receiver, call);
       }
     } catch (Throwable error) {
-      Faults.caught("end of a call on a JDK object", error);
+      Faults.caught(error);
     } finally {
       tried.end(token);
     }

@@ -51,7 +51,7 @@ public final class TraversalEnds {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("end of a traversal", error);
+      Faults.caught(error);
     }
   }
 
@@ -79,7 +79,7 @@ public final class TraversalEnds {
         endPart(t, call, spliteratorOrStream);
       }
     } catch (Throwable error) {
-      Faults.caught("end of a stream's source", error);
+      Faults.caught(error);
     }
   }
 

@@ -121,7 +121,7 @@ public final class ValueCalls {
         apply(t, receiver, key, call.effect(), number & ~StateTable.EXACT, site);
       }
     } catch (Throwable error) {
-      Faults.caught("call on a map", error);
+      Faults.caught(error);
     }
   }
 
@@ -231,7 +231,7 @@ public final class ValueCalls {
       call(receiver, key, number, site);
       return StateChecks.ON && site != 0 ? counted(receiver, key, number, site, 0) : 0;
     } catch (Throwable error) {
-      Faults.caught("call on a map", error);
+      Faults.caught(error);
       return 0;
     }
   }
@@ -327,7 +327,7 @@ public final class ValueCalls {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("call on a map", error);
+      Faults.caught(error);
     }
   }
 
@@ -353,7 +353,7 @@ public final class ValueCalls {
         }
       }
     } catch (Throwable error) {
-      Faults.caught("call on a map", error);
+      Faults.caught(error);
     }
   }
 

@@ -79,7 +79,7 @@ public final class SiteEffects {
       StateEffect effect = EffectResolver.resolve(c, named, number & ~StateTable.EXACT);
       return store(site, CallEffect.of(effects, number, effect));
     } catch (Throwable error) {
-      Faults.caught("call on a JDK object", error);
+      Faults.caught(error);
       return NOTHING;
     } finally {
       t.inRuntime = outer;
