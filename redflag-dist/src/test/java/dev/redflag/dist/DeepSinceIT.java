@@ -85,12 +85,15 @@ class DeepSinceIT {
             "2. Proved race: com.acme.Shop.PRICES",
             "3. Likely candidate: com.acme.Shop.refunds",
             "Fix: ",
-            "1 older result, which cannot fail the run: com.acme.Tickets.last")
+            "The change has 3 new entries.",
+            "This change replaces the ConcurrentHashMap in Shop.PRICES.",
+            "1 older result in the base too, which cannot fail the run: com.acme.Tickets.last")
         .doesNotContain(" 4. ");
     assertThat(project.calls()).containsExactly("adds");
     String report = project.isMaven() ? "target/redflag/" : "build/reports/redflag/";
     assertThat(project.sample.read(report + "answer.md"))
         .containsSubsequence(
+            "The change has 3 new entries.",
             "This run fails, because ",
             "### 2. Proved race: `com.acme.Shop.PRICES`",
             "Fix: ",
@@ -127,7 +130,7 @@ class DeepSinceIT {
                     "redflag deep --since main -- "
                         + String.join(" ", Maven.command("test", "-Dredflag.skip")))
                 .passed())
-        .contains("Twins finished 1 of 1 test.", "1 older result", "Found no bug");
+        .contains("Twins finished 1 of 1 test.", "1 older result", "no new entry");
 
     project.main(SHOP.replace("synchronized ", ""));
     Maven.run(project.sample, "compile", "-Dredflag.skip").passed();
@@ -135,7 +138,7 @@ class DeepSinceIT {
             project.paste("redflag scan --since main --fail-on-candidates target/classes").failed())
         .contains(
             "Candidate 1: com.acme.Shop.refunds",
-            "Other code has 1 likely candidate: com.acme.Tickets.last")
+            "The base already has 1 likely candidate: com.acme.Tickets.last")
         .doesNotContain("Candidate 2");
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** That the option {@code since} understands the edits of Kotlin code. */
+/** That the option {@code since} calls nothing older in Kotlin, whose base it cannot compile. */
 @Tag("full")
 class DeepSinceKotlinIT {
   private static final String FILE = "src/main/kotlin/Shop.kt";
@@ -56,7 +56,7 @@ class DeepSinceKotlinIT {
       """;
 
   @Test
-  void propertiesAnnotationsAndInlineFunctionsBelongToTheChange() throws IOException {
+  void everyResultOfAChangedFileIsNew() throws IOException {
     Sample shop = Maven.withPlugin(Sample.copy("kotest", "stack"));
     Distribution.delete(shop.file("src"));
     shop.write(FILE, SHOP);
@@ -85,12 +85,12 @@ class DeepSinceKotlinIT {
 
     assertThat(Maven.run(shop, "verify", "redflag:deep", "-Dredflag.since=main").failed())
         .contains(
-            "2 fields of main code",
+            "The base cannot be compiled, because Shop.kt is not a Java file.",
             "Proved race: shop.Shop.prices",
             "-Dredflag.repeat=shop.ShopTest/prices -Dredflag.twins -Dtest=ShopTest",
-            "candidate: shop.Shop.isOpen",
+            "Proved race: shop.Shop.old",
             "Proved race: shop.Shop.refunds",
             "Proved race: shop.ShopKt.served")
-        .doesNotContain("race: shop.Shop.old", "candidate: shop.Shop.old");
+        .doesNotContain("older");
   }
 }

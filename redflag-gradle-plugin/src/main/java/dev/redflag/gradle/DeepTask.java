@@ -3,6 +3,7 @@ package dev.redflag.gradle;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildResult;
 import dev.redflag.build.DeepBuild;
+import java.io.File;
 import org.gradle.api.file.ConfigurableFileCollection;
 import org.gradle.api.provider.ListProperty;
 import org.gradle.api.provider.Property;
@@ -40,6 +41,7 @@ public abstract class DeepTask extends ResultsTask {
   @Override
   void run(BuildResult ordinary, ProjectSettings settings) throws BuildException {
     DeepBuild deep = getRunning().get().deepSearch(settings);
+    deep.run().addCompilePath(getClasspath().getFiles().stream().map(File::toPath).toList());
     deep.execute(() -> ScanTask.scanOf(getClasses(), getClasspath(), getScanned().get()));
     deep.check(ordinary.withSteps(deep), !settings.writingBaseline());
   }

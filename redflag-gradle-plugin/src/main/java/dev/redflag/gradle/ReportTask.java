@@ -60,7 +60,7 @@ public abstract class ReportTask extends ResultsTask {
         .forEach(task -> unchecked.add(task.getValue()));
     DeepBuild deep = getRunning().get().deep;
     if (deep != null) {
-      deep.run().close();
+      deep.close();
     }
     BuildResult result = found.without(unchecked).with(getRunning().get().scan).withSteps(deep);
     List<Path> roots = getSourceRoots().get().stream().map(File::toPath).toList();

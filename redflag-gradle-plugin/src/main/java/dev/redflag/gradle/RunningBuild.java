@@ -159,7 +159,7 @@ public abstract class RunningBuild implements BuildService<RunningBuild.Paramete
     endInterimReports();
     DeepBuild search = deep;
     if (search != null) {
-      search.run().close();
+      search.close();
     }
     if (wasCancelled && search != null && settings != null) {
       writeInterim();

@@ -344,7 +344,7 @@ final class Reactor {
   }
 
   private void reportDeep(DeepBuild search, BuildOptions chosen) throws BuildException {
-    search.run().close();
+    search.close();
     BuildResult result = result(chosen);
     Path directory = outputOf(Modules.top(session));
     boolean passes = result.passes() || writesBaseline();

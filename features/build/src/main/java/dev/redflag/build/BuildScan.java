@@ -8,6 +8,7 @@ import dev.redflag.report.text.RunText;
 import dev.redflag.report.text.ScanText;
 import dev.redflag.scan.ScanRequest;
 import dev.redflag.scan.StaticScan;
+import dev.redflag.scan.change.Diff;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.io.IOException;
@@ -30,15 +31,15 @@ public final class BuildScan {
       throws BuildException {
     this.modules = List.copyOf(modules);
     boolean includesAll = modules.stream().anyMatch(module -> module.includes().isEmpty());
-    ScanRequest request =
-        new ScanRequest(
-            directories,
-            classPath,
-            patterns(modules, BuildOptions::threadSafe),
-            includesAll ? "" : patterns(modules, BuildOptions::includes),
-            patterns(modules, BuildOptions::excludes),
-            modules.get(0).diff());
-    try {
+    try (Diff diff = modules.get(0).diff()) {
+      ScanRequest request =
+          new ScanRequest(
+              directories,
+              classPath,
+              patterns(modules, BuildOptions::threadSafe),
+              includesAll ? "" : patterns(modules, BuildOptions::includes),
+              patterns(modules, BuildOptions::excludes),
+              diff);
       Run scanned = StaticScan.run(request, modules.get(0).suppressions(), Version.text());
       for (BuildOptions module : modules) {
         scanned = module.suppressions().applyTo(scanned);

@@ -28,15 +28,16 @@ public final class DeepBuild {
   }
 
   private final DeepRun run;
+  private final @Nullable Diff diff;
   private final List<TestSuite> suites = new CopyOnWriteArrayList<>();
   private volatile @Nullable BuildScan scan;
 
   /** Announces the search. Call this before the first test runs. */
   public DeepBuild(BuildOptions options, Consumer<String> console) throws BuildException {
-    Diff diff = options.diff();
+    diff = options.diff();
     run =
         new DeepRun(
-            Objects.requireNonNull(options.deep()), diff == null ? null : diff::changeIn, console);
+            Objects.requireNonNull(options.deep()), diff == null ? null : diff::baseOf, console);
     console.accept(DeepOptions.INTRODUCTION);
     console.accept(DeepOptions.firstStep());
   }
@@ -56,9 +57,18 @@ public final class DeepBuild {
    */
   public void onEnd(Path directory, boolean hasServers, int later) throws BuildException {
     for (TestSuite suite : suites) {
-      if (suite.directory().equals(directory)) {
+      // The base of a change is compiled late, when Gradle has named the compile class path.
+      if (suite.directory().equals(directory) && (hasServers || diff == null)) {
         perform(hasServers ? () -> run.repeatNow(suite, later) : () -> run.onEnd(suite));
       }
+    }
+  }
+
+  /** Ends the search, and deletes its private files. The results stay available. */
+  public void close() {
+    run.close();
+    if (diff != null) {
+      diff.close();
     }
   }
 

@@ -21,15 +21,27 @@ import dev.redflag.text.Plural;
 import dev.redflag.text.TestNames;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reduces a deep run to its answer: the bugs, what was checked, and what was not. */
-record Answer(Run run, FailurePolicy policy, Origins origins) {
+/**
+ * Reduces a deep run to its answer: the bugs, what was checked, and what was not.
+ *
+ * @param change null unless the run is limited to one
+ * @param shared the classes that two threads of a repetition have shared
+ */
+record Answer(
+    Run run,
+    FailurePolicy policy,
+    Origins origins,
+    @Nullable ChangeScope change,
+    Set<String> shared) {
   private static final int MAX_ENTRIES = 10;
   private static final int MAX_SENTENCE = 300;
   private static final int FEW_SCHEDULES = 10;
@@ -61,12 +73,16 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
   }
 
+  Answer(Run run, FailurePolicy policy, Origins origins) {
+    this(run, policy, origins, null, Set.of());
+  }
+
   String text(List<Gap> omissions) {
     return digest(List.of(), omissions, List.of()).text();
   }
 
   Digest digest(List<String> coverage, List<Gap> omissions, List<String> more) {
-    List<Result> bugs = Entries.of(run, policy, origins);
+    List<Result> bugs = Entries.of(run, policy, origins, this::isOlder);
     List<String> remarks = new ArrayList<>();
     if (bugs.size() > MAX_ENTRIES) {
       remarks.add("The report has the other results.");
@@ -80,7 +96,33 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
         limits(omissions).stream().map(Answer::capitalized).toList(),
         run.openResults().stream()
             .collect(Collectors.toMap(Result::id, origins::commandFor, (first, same) -> first)),
-        Map.of());
+        Map.of(),
+        change == null ? null : headlineOf(bugs, change));
+  }
+
+  private boolean isOlder(Result result) {
+    return change != null && change.isOlder(result);
+  }
+
+  private String headlineOf(List<Result> bugs, ChangeScope scope) {
+    long older = bugs.stream().filter(this::isOlder).count();
+    long added = bugs.size() - older;
+    Set<String> all = new HashSet<>(shared);
+    Stream.ofNullable(run.coverage().sharing())
+        .forEach(sharing -> all.addAll(sharing.sharedClasses()));
+    Set<String> unshared = scope.unshared(all);
+    return "The change has "
+        + (added == 0
+            ? "no new entry in what was checked"
+            : added + (added == 1 ? " new entry" : " new entries"))
+        + (older == 0 ? "." : ", and the ordinary run has " + Plural.of(older, "older one") + ".")
+        + (unshared.isEmpty()
+            ? ""
+            : " No two threads shared "
+                + Plural.of(unshared.size(), "changed class")
+                + ": "
+                + String.join(", ", unshared)
+                + ".");
   }
 
   private static String capitalized(String sentence) {
@@ -181,6 +223,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
           "The locks are taken in " + String.join(", ", Entries.lockingMethodsOf(result)) + ".");
     }
     qualificationsOf(result).forEach(sentences::add);
+    Stream.ofNullable(change == null ? null : change.causeOf(result)).forEach(sentences::add);
     if (result instanceof Failure failure && failure.suspected()) {
       sentences.addAll(failure.notes());
     } else if (result.fix() != null) {
@@ -190,7 +233,9 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
       sentences.add("Only a test is wrong: main code takes no part in this.");
     }
     String command = origins.commandFor(result);
-    if (origins.guessedClassOf(result) != null && !command.isEmpty()) {
+    if (origins.guessedClassOf(result) != null
+        && result.weight() != Result.Weight.FAILS
+        && !command.isEmpty()) {
       sentences.add("The next command sets that option, so it takes the guess for a fact.");
     }
     if (origins.meetsGuard(result)) {
@@ -198,7 +243,7 @@ record Answer(Run run, FailurePolicy policy, Origins origins) {
     }
     return new Digest.Entry(
         result.id(),
-        Entries.strengthOf(result).label,
+        Entries.strengthOf(result).label + (isOlder(result) ? " (older)" : ""),
         subjectOf(result),
         locationOf(result),
         sentences,

@@ -1,14 +1,16 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.explore.Exploration;
-import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.Rehearsals;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.BaseCode;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.deep.agent.MethodMarks;
+import dev.redflag.repeat.record.RecordedJvm;
 import dev.redflag.repeat.record.TestLog;
 import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.text.FirstNames;
@@ -16,16 +18,21 @@ import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Limits a deep run to one change: its tests, and its results. Safe for several threads. */
 final class ChangeScope {
@@ -33,7 +40,11 @@ final class ChangeScope {
   private final DeepRun.Changes changes;
 
   /** Guarded by this object, like all fields below. */
+  private BaseCode base = BaseCode.UNCHANGED;
+
   private Change ofMain = Change.NONE;
+  private final Comparison comparison = new Comparison();
+  private final List<Path> compilePath = new ArrayList<>();
 
   private Change ofTests = Change.NONE;
   private List<String> writers = List.of();
@@ -49,10 +60,28 @@ final class ChangeScope {
     this.changes = changes;
   }
 
+  synchronized void addCompilePath(List<Path> entries) {
+    compilePath.addAll(entries);
+  }
+
   /** Returns the tests of an ordinary run that have changed, or that reach changed main code. */
-  synchronized Set<String> addTests(List<TestLog.Line> lines) throws IOException {
-    ofMain = ofMain.plus(changes.in(pathsIn(lines, TestLog.Kind.CODE)));
-    ofTests = ofTests.plus(changes.in(pathsIn(lines, TestLog.Kind.TEST_CODE)));
+  synchronized Set<String> addTests(List<TestLog.Line> lines, Collection<RecordedJvm> jvms)
+      throws IOException {
+    List<Path> classPath =
+        Stream.concat(jvms.stream().flatMap(jvm -> jvm.classPath().stream()), compilePath.stream())
+            .toList();
+    Path jdk =
+        Path.of(
+            jvms.stream()
+                .map(jvm -> jvm.properties().get("java.home"))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(System.getProperty("java.home")));
+    base = base.plus(changes.baseOf(pathsIn(lines, TestLog.Kind.CODE), classPath, jdk));
+    ofMain = ofMain.plus(base.change());
+    ofTests =
+        ofTests.plus(
+            changes.baseOf(pathsIn(lines, TestLog.Kind.TEST_CODE), classPath, jdk).change());
     Map<Integer, List<String>> byMark =
         ofMain.reach().stream().collect(Collectors.groupingBy(MethodMarks::of));
     Set<String> tests = new HashSet<>();
@@ -72,12 +101,12 @@ final class ChangeScope {
     return tests;
   }
 
-  /** Returns by class that the change has deprived of synchronization the marks of its part. */
-  synchronized Map<String, List<Integer>> unguardedClasses() {
+  /** Returns by changed class that the base has too the marks of its part of the change. */
+  synchronized Map<String, List<Integer>> editedClasses() {
     Map<String, List<Integer>> classes = new TreeMap<>();
     for (String method : ofMain.reach()) {
       String owner = method.substring(0, method.lastIndexOf('.'));
-      if (ofMain.unguarded().contains(owner)) {
+      if (ofMain.classes().getOrDefault(owner, false)) {
         classes.computeIfAbsent(owner, key -> new ArrayList<>()).add(MethodMarks.of(method));
       }
     }
@@ -103,18 +132,55 @@ final class ChangeScope {
     olderCandidates = since.older();
   }
 
-  /** A new test does not make the older bugs of main code part of the change. */
-  private boolean covers(Result result) {
-    return ofMain.covers(result)
-        || (result.isInTestCode() && ofTests.covers(result))
-        || (result instanceof Failure && result.tests().stream().anyMatch(this::isChanged));
+  /** Runs the tests of the results that have not been compared on the base, if there is one. */
+  void compare(List<BaseRuns.Sighting> sightings, Repeater repeater, Consumer<String> console)
+      throws IOException, OptionException, InterruptedException {
+    List<BaseRuns.Sighting> open;
+    BaseCode code;
+    synchronized (this) {
+      open = sightings.stream().filter(each -> !comparison.has(each.result())).toList();
+      code = base;
+    }
+    if (open.isEmpty() || code.obstacle() != null) {
+      return;
+    }
+    Map<BaseRuns.Sighting, BaseRuns.Outcome> outcomes = new HashMap<>();
+    if (code.copies().isEmpty()) { // The tests have run on the base's code already.
+      open.forEach(each -> outcomes.put(each, new BaseRuns.Outcome(List.of(each.result()), true)));
+    } else {
+      console.accept(
+          "Redflag: comparing " + Plural.of(open.size(), "result") + " with " + revision + ".");
+      outcomes.putAll(BaseRuns.run(open, code.copies(), repeater));
+    }
+    synchronized (this) {
+      open.forEach(each -> comparison.add(each, outcomes.get(each), ofMain));
+    }
   }
 
-  /** Returns the results of a repetition that belong to the change. */
+  /** Returns true if the base shows a result too. */
+  synchronized boolean isOlder(Result result) {
+    return comparison.ageOf(result) == Comparison.Age.OLDER && !isOfChangedTest(result);
+  }
+
+  /** The changed tests have run on the base too, so their own bugs are on both sides. */
+  private boolean isOfChangedTest(Result result) {
+    return result.isInTestCode() && ofTests.touches(result);
+  }
+
+  synchronized @Nullable String causeOf(Result result) {
+    return comparison.causeOf(result);
+  }
+
+  private boolean isNew(Result result) {
+    return !isOlder(result) && comparison.ageOf(result) != Comparison.Age.NEVER_SAFE;
+  }
+
+  /** Returns the results of a repetition that the base does not show. */
   synchronized Run narrow(Run run) {
     Exploration all = run.exploration();
     Rehearsals rows = run.rehearsals();
-    return run.withFindings(run.findings().stream().filter(this::covers).toList())
+    return run.withFindings(
+            run.findings().stream().filter(this::isNew).map(comparison::judge).toList())
         .withExploration(
             all == null
                 ? null
@@ -123,7 +189,7 @@ final class ChangeScope {
                     all.distinct(),
                     all.uncontrolled(),
                     all.seed(),
-                    all.failures().stream().filter(this::covers).toList(),
+                    all.failures().stream().filter(this::isNew).toList(),
                     all.raceSchedules(),
                     all.tests()))
         .withRehearsals(
@@ -131,7 +197,7 @@ final class ChangeScope {
                 ? null
                 : new Rehearsals(
                     rows.methods(),
-                    rows.races().stream().filter(this::covers).toList(),
+                    rows.races().stream().filter(this::isNew).toList(),
                     rows.notRehearsed(),
                     rows.unfinished()));
   }
@@ -143,11 +209,23 @@ final class ChangeScope {
     return all.isEmpty()
         ? List.of()
         : List.of(
-            "Outside this change, Redflag has %s, which cannot fail the run: %s. Run deep without the option since to see %s."
+            "Redflag found %s in the base too, which cannot fail the run: %s. Run deep without the option since to see %s."
                 .formatted(
                     Plural.of(all.size(), "older result"),
                     FirstNames.of(all),
                     all.size() == 1 ? "it" : "them"));
+  }
+
+  /** Returns the changed classes with state that no two threads have shared. */
+  synchronized Set<String> unshared(Set<String> shared) {
+    Set<String> names = new TreeSet<>(ofMain.classes().keySet());
+    names.removeAll(shared);
+    return names;
+  }
+
+  /** Returns why nothing was compared, or null if the base was compiled. */
+  synchronized @Nullable String warning() {
+    return base.warning();
   }
 
   /** Returns the sentence that measures the change. */

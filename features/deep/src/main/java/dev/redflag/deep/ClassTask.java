@@ -142,6 +142,18 @@ final class ClassTask {
         .toList();
   }
 
+  /** Returns the task that runs some tests on the base of a change. */
+  static ClassTask onBase(DeepStep step, TestClass type, Set<String> tests, boolean isInPlace) {
+    tests.forEach(test -> type.tests.putIfAbsent(test, type.unrelated.getOrDefault(test, 0L)));
+    long millis =
+        step == DeepStep.EXPLORATION
+            ? tests.stream().mapToLong(test -> searchMillis(type, test)).sum()
+            : millisAsTwins(type);
+    ClassTask task = new ClassTask(step, type, tests, Set.of(), millis);
+    task.isInPlace = isInPlace;
+    return task;
+  }
+
   private static long millisAsTwins(TestClass type) {
     return type.setUpMillis + COST_OF_TWINS * (type.millis() - type.setUpMillis);
   }

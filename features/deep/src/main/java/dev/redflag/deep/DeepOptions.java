@@ -56,6 +56,9 @@ public record DeepOptions(
     }
     SelectedSteps.takeFrom(ordinary);
     String since = ordinary.remove(Option.SINCE);
+    if (since != null && given.containsKey(Option.ONLY_PROJECT)) {
+      ordinary.put(Option.ONLY_PROJECT, given.get(Option.ONLY_PROJECT)); // A pull request waits.
+    }
     boolean addsStarts = since != null && !ordinary.containsKey(Option.TOTAL);
     if (addsStarts) {
       ordinary.put(Option.TOTAL, TOTAL_OF_CHANGE);

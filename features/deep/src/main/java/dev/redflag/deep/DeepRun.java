@@ -5,16 +5,18 @@ import dev.redflag.agent.options.OptionException;
 import dev.redflag.agent.options.OptionReader;
 import dev.redflag.agent.options.Options;
 import dev.redflag.analysis.file.Directories;
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Digest;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
-import dev.redflag.analysis.scan.Change;
+import dev.redflag.analysis.scan.BaseCode;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.repeat.record.TestLog;
 import dev.redflag.report.Version;
+import dev.redflag.report.session.SessionFolder;
 import dev.redflag.text.Plural;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,9 +49,10 @@ public final class DeepRun implements AutoCloseable {
     Run scan(List<Path> mainCode) throws IOException;
   }
 
-  /** Finds the change of the option {@code since} in compiled code. */
+  /** Compiles the base of the option {@code since}. */
   public interface Changes {
-    Change in(List<Path> code) throws IOException;
+    /** Returns the base of some directories and jars, given their class path and the JDK. */
+    BaseCode baseOf(List<Path> code, List<Path> classPath, Path jdk) throws IOException;
   }
 
   private final DeepOptions options;
@@ -114,6 +117,13 @@ public final class DeepRun implements AutoCloseable {
     unread.put(suite, logs);
   }
 
+  /** Adds what the project is compiled against, and its tests may lack. */
+  public void addCompilePath(List<Path> entries) {
+    if (scope != null) {
+      scope.addCompilePath(entries);
+    }
+  }
+
   /** Reports that the ordinary run of a suite has ended. */
   public void onEnd(TestSuite suite) throws IOException, OptionException {
     read(suite);
@@ -141,6 +151,7 @@ public final class DeepRun implements AutoCloseable {
         double share = (double) own.millis() / (waiting + later * own.millis());
         repeater.repeat(
             task -> task.type.launch.origin().equals(own), (long) (share * repeater.millisLeft()));
+        compareWithBase();
       }
     }
   }
@@ -165,9 +176,37 @@ public final class DeepRun implements AutoCloseable {
         repeater.repeat(
             task -> !repeatedEarly.contains(task.type.launch.origin()), repeater.millisLeft());
         repeater.judge();
+        compareWithBase();
       }
       isComplete = !repeater.isStopped();
     }
+  }
+
+  /** Compares what the answer would show: the ordinary run's results, and those of the steps. */
+  private void compareWithBase() throws IOException, OptionException, InterruptedException {
+    if (scope == null) {
+      return;
+    }
+    Map<String, BaseRuns.Sighting> sightings = new LinkedHashMap<>();
+    for (OrdinaryRun suite : suites) {
+      for (Finding race :
+          SessionFolder.at(suite.suite.directory()).outcome().merged(tool).findings()) {
+        sightings.put(
+            race.id(),
+            new BaseRuns.Sighting(
+                race, DeepStep.RERUNS, suite, Discoveries.testsOf(race, suite), false));
+      }
+    }
+    repeater
+        .withDiscoveries(Discoveries::sightings)
+        .forEach(each -> sightings.putIfAbsent(each.result().id(), each));
+    List<BaseRuns.Sighting> shown = new ArrayList<>();
+    for (BaseRuns.Sighting each : sightings.values()) {
+      if (Options.of(each.origin().options).reporting().policy().shows(each.result())) {
+        shown.add(each);
+      }
+    }
+    scope.compare(shown, repeater, console);
   }
 
   /** Returns true if a test or a class has failed in the ordinary runs that have ended. */
@@ -302,6 +341,7 @@ public final class DeepRun implements AutoCloseable {
     List<Gap> gaps = new ArrayList<>(omissions.gaps(names));
     gaps.addAll(repeater.omissions(names));
     if (scope != null) {
+      Stream.ofNullable(scope.warning()).forEach(text -> gaps.add(new Gap(Gap.FAULT, text)));
       Set<String> covered = repeater.overlappedTests();
       gaps.addAll(
           scope.gaps(
@@ -323,7 +363,9 @@ public final class DeepRun implements AutoCloseable {
     Run nothing = new Run(tool, List.of(), Coverage.NONE);
     Run found = suppress.apply(Run.merge(repeater.resultsAfter(nothing), tool));
     Set<String> older = new HashSet<>();
-    Entries.of(found, policy).forEach(result -> older.add(Answer.subjectOf(result)));
+    Entries.of(found, policy).stream()
+        .filter(scope::isOlder)
+        .forEach(result -> older.add(Answer.subjectOf(result)));
     listed.results().forEach(result -> older.remove(Answer.subjectOf(result)));
     return scope.remarksOn(older);
   }
@@ -376,7 +418,12 @@ public final class DeepRun implements AutoCloseable {
     List<String> remarks = remarksOnOlder(all, policy, suppress);
     return repeater.withDiscoveries(
         found ->
-            new Answer(all, policy, found.originsIn(all, suites, scanCommand))
+            new Answer(
+                    all,
+                    policy,
+                    found.originsIn(all, suites, scanCommand),
+                    scope,
+                    found.sharedClasses())
                 .digest(coverage, gaps, remarks)
                 .withTests(listed));
   }

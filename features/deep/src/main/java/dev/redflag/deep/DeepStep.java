@@ -70,8 +70,9 @@ enum DeepStep {
       options.remove(Option.IN_PLACE);
     }
     if (isDeep && this == REHEARSALS) {
-      options.put(
-          Option.ONLY_PROJECT, "true"); // The ordinary run and twins check the dependencies.
+      options.put(Option.ONLY_PROJECT, "true"); // Twins check the dependencies.
+    } else if (isDeep && this != RERUNS) {
+      options.remove(Option.ONLY_PROJECT);
     }
     if (isDeep
         && runsTwins()

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,20 @@ final class Discoveries {
   /** The tests that have attempted an effect only when they were repeated. */
   private final Set<String> refused = new HashSet<>();
 
+  /** By id, each result as its repetition has reported it, before any guess has weakened it. */
+  private final Map<String, BaseRuns.Sighting> sightings = new LinkedHashMap<>();
+
+  /** The classes that two threads of a repetition have shared. */
+  private final Set<String> shared = new HashSet<>();
+
+  List<BaseRuns.Sighting> sightings() {
+    return List.copyOf(sightings.values());
+  }
+
+  Set<String> sharedClasses() {
+    return Set.copyOf(shared);
+  }
+
   void addScan(Run scan) {
     runs.add(scan);
   }
@@ -73,7 +88,20 @@ final class Discoveries {
           result.id(),
           new Source(step, repetition.origin, guessed, repetition.isInPlace, outputs),
           (first, next) -> first.step == DeepStep.SHARING ? next : first);
+      if (step != DeepStep.SHARING || !guessed.isEmpty()) {
+        List<String> tests = testsOf(result, repetition.origin);
+        sightings.merge(
+            result.id(),
+            new BaseRuns.Sighting(
+                result,
+                step,
+                repetition.origin,
+                tests.isEmpty() ? List.copyOf(outcome.finished()) : tests,
+                repetition.isInPlace),
+            (first, next) -> first.step() == DeepStep.SHARING ? next : first);
+      }
     }
+    shared.addAll(repetition.sharedClasses(found.tool()));
     runs.add(judge(repetition, found));
   }
 
@@ -216,7 +244,7 @@ final class Discoveries {
   /**
    * Returns the tests that were running at the two accesses. One test stands for a class's set-up.
    */
-  private static List<String> testsOf(Result result, OrdinaryRun origin) {
+  static List<String> testsOf(Result result, OrdinaryRun origin) {
     List<String> names = new ArrayList<>();
     if (result instanceof Finding finding) {
       finding

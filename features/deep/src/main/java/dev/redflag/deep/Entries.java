@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reduces the results of a run to one for each bug, and orders them by their evidence. */
@@ -42,22 +43,24 @@ final class Entries {
 
   /** Returns the result that stands for each bug. */
   static List<Result> of(Run run, FailurePolicy policy) {
-    return of(run, policy, result -> "");
+    return of(run, policy, result -> "", result -> false);
   }
 
   /**
    * Returns the result that stands for each bug, and one for each class that was shared on a guess.
    */
-  static List<Result> of(Run run, FailurePolicy policy, Answer.Origins origins) {
+  static List<Result> of(
+      Run run, FailurePolicy policy, Answer.Origins origins, Predicate<Result> isOlder) {
     List<Result> results = new ArrayList<>(run.failures());
     results.addAll(run.rowRaces());
-    RaceGroup.of(run.findings()).forEach(group -> results.add(leadOf(group)));
+    RaceGroup.of(run.findings()).forEach(group -> results.add(leadOf(group, isOlder)));
     run.candidates().stream()
         .filter(c -> (c.isLikely() || isOfChange(run)) && c.provedBy() == null)
         .forEach(results::add);
     results.removeIf(result -> !policy.shows(result));
     results.sort(
-        Comparator.comparing(Entries::needsLongStall)
+        Comparator.<Result, Boolean>comparing(isOlder::test)
+            .thenComparing(Entries::needsLongStall)
             .thenComparing(Entries::strengthOf)
             .thenComparing(result -> origins.guessedClassOf(result) != null)
             .thenComparing(Entries::isMinor)
@@ -81,8 +84,12 @@ final class Entries {
     return run.scan() != null && run.scan().since() != null;
   }
 
-  private static Finding leadOf(RaceGroup group) {
-    return group.findings().stream().min(Comparator.comparing(Entries::strengthOf)).orElseThrow();
+  private static Finding leadOf(RaceGroup group, Predicate<Result> isOlder) {
+    return group.findings().stream()
+        .min(
+            Comparator.<Finding, Boolean>comparing(isOlder::test)
+                .thenComparing(Entries::strengthOf))
+        .orElseThrow();
   }
 
   static Strength strengthOf(Result result) {

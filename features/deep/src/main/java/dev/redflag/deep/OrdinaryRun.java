@@ -69,7 +69,7 @@ final class OrdinaryRun {
   final Set<Path> mainCode = new LinkedHashSet<>();
 
   /**
-   * By class that holds a concurrent collection or has lost its synchronization, the marks of its
+   * By class that holds a concurrent collection or that the change has edited, the marks of its
    * methods.
    */
   final Map<String, List<Integer>> holders = new TreeMap<>();
@@ -127,9 +127,9 @@ final class OrdinaryRun {
     this.kinds = lines.stream().map(TestLog.Line::kind).collect(Collectors.toSet());
     this.omissions = omissions;
     this.passes = lines.stream().filter(line -> line.kind() == TestLog.Kind.PASSED).count();
-    this.ofChange = scope == null ? null : scope.addTests(lines);
-    holders.putAll(scope == null ? Map.of() : scope.unguardedClasses());
     addClasses(lines);
+    this.ofChange = scope == null ? null : scope.addTests(lines, jvms.values());
+    holders.putAll(scope == null ? Map.of() : scope.editedClasses());
     for (RecordedJvm jvm : jvms.values()) {
       omissions.consent.follow(options, BuildLayout.read(suite.directory()), jvm.properties());
     }
@@ -359,11 +359,15 @@ final class OrdinaryRun {
     if (line.kind() == TestLog.Kind.CODE) {
       mainCode.add(Path.of(line.value()));
     } else if (line.kind() == TestLog.Kind.HOLDER) {
-      holders.put(line.subject(), line.numbers());
+      holders.merge(
+          line.subject(),
+          line.numbers(),
+          (own, more) -> Stream.concat(own.stream(), more.stream()).toList());
     } else if (type != null && !matters(test)) {
       if (line.kind()
           == TestLog.Kind.PASSED) { // The set-up of a class is charged to its first test.
         type.longestSetUp = Math.max(type.longestSetUp, line.numbers().get(1));
+        type.unrelated.merge(test, (long) line.numbers().get(0), Long::sum);
       }
     } else if (type != null) {
       switch (line.kind()) {

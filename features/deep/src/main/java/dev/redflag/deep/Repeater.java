@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -56,6 +57,7 @@ final class Repeater {
   private final Map<DeepStep, Long> starts = new EnumMap<>(DeepStep.class);
 
   private @Nullable Repetition current;
+  private @Nullable Repetition aside;
   private boolean isStopped;
 
   /** The highest number that a line of progress has shown. */
@@ -208,7 +210,7 @@ final class Repeater {
   private RepetitionResult run(Map<ClassTask, Long> lastStarts, long end)
       throws IOException, OptionException, InterruptedException {
     long start = now();
-    try (Repetition repetition = new Repetition(lastStarts, end)) {
+    try (Repetition repetition = new Repetition(lastStarts, end, Map.of())) {
       synchronized (this) {
         current = repetition;
         if (isStopped) {
@@ -226,6 +228,18 @@ final class Repeater {
       }
       return result;
     }
+  }
+
+  /** Runs a repetition whose results and time do not count for any step. */
+  RepetitionResult runAside(Repetition repetition) throws IOException, InterruptedException {
+    synchronized (this) {
+      aside = repetition;
+      if (isStopped) {
+        repetition.cancel();
+      }
+    }
+    repetition.run(starter);
+    return RepetitionResult.read(repetition, tool, true).get(0);
   }
 
   private synchronized RepetitionResult record(Repetition repetition, long start)
@@ -326,9 +340,7 @@ final class Repeater {
 
   synchronized void stop() {
     isStopped = true;
-    if (current != null) {
-      current.cancel();
-    }
+    Stream.of(current, aside).filter(Objects::nonNull).forEach(Repetition::cancel);
   }
 
   synchronized boolean isStopped() {

@@ -8,6 +8,8 @@ import dev.redflag.agent.options.OptionReader;
 import dev.redflag.analysis.file.Directories;
 import dev.redflag.analysis.file.ProcessTree;
 import dev.redflag.analysis.file.ShutdownHook;
+import dev.redflag.analysis.run.Sharing;
+import dev.redflag.analysis.run.Tool;
 import dev.redflag.repeat.guard.BuildFiles;
 import dev.redflag.repeat.guard.Undo;
 import dev.redflag.repeat.launch.TestSelection;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -88,6 +91,7 @@ final class Repetition implements AutoCloseable {
   private final Map<DeepStep, Map<String, Long>> tests = new EnumMap<>(DeepStep.class);
   private final SessionFolder session;
   private final long end;
+  private final Map<Path, Path> copies;
   private volatile @Nullable Process process;
   private volatile boolean isCancelled;
 
@@ -100,8 +104,11 @@ final class Repetition implements AutoCloseable {
    * @param lastStarts the tasks in their order, all of one launch; those of a second step are twins
    *     that follow rehearsals
    * @param deadline when the time of all steps ends
+   * @param copies by directory or jar of the project, the one to use instead
    */
-  Repetition(Map<ClassTask, Long> lastStarts, long deadline) throws IOException, OptionException {
+  Repetition(Map<ClassTask, Long> lastStarts, long deadline, Map<Path, Path> copies)
+      throws IOException, OptionException {
+    this.copies = copies;
     ClassTask first = lastStarts.keySet().iterator().next();
     this.step = first.step;
     this.launch = first.type.launch;
@@ -172,8 +179,12 @@ final class Repetition implements AutoCloseable {
     OptionReader.writeSession(options, directory);
     BuildFiles.copyRecord(origin.logs, directory);
     BuildLayout layout = BuildLayout.read(origin.suite.directory());
+    List<BuildLayout.Output> outputs = new ArrayList<>(layout.outputs());
+    if (!outputs.isEmpty()) {
+      copies.values().forEach(copy -> outputs.add(new BuildLayout.Output(copy, null, false)));
+    }
     // The console has shown the races of the ordinary run.
-    new BuildLayout(layout.outputs(), origin.suite.log() == null ? layout.shared() : directory)
+    new BuildLayout(outputs, origin.suite.log() == null ? layout.shared() : directory)
         .writeTo(directory);
   }
 
@@ -279,7 +290,8 @@ final class Repetition implements AutoCloseable {
     Path printed = Files.createFile(session.path().resolve("printed"));
     ShutdownHook atShutdown = new ShutdownHook("Redflag restores files", this::abandon);
     try {
-      Process started = starter.start(jvm, session.path(), log == null ? null : printed);
+      Process started =
+          starter.start(jvm.replacing(copies), session.path(), log == null ? null : printed);
       process = started;
       if (isCancelled) {
         started.destroy();
@@ -336,6 +348,12 @@ final class Repetition implements AutoCloseable {
 
   List<TestLog.Line> log() throws IOException {
     return TestLog.readAll(session.path());
+  }
+
+  /** Returns the classes of the project that two threads have shared. */
+  Set<String> sharedClasses(Tool tool) throws IOException {
+    Sharing sharing = outcome().merged(tool).coverage().sharing();
+    return sharing == null ? Set.of() : sharing.sharedClasses();
   }
 
   SessionFolder.Outcome outcome() throws IOException {

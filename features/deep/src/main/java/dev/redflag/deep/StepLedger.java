@@ -66,6 +66,9 @@ final class StepLedger {
     notices.add(new Run(result.run().tool(), List.of(), Coverage.NONE, result.run().notices()));
     finished.addAll(result.finished());
     missed.putAll(result.leftOut());
+    if (step == DeepStep.SHARING) { // A test does not expect its twin to change its objects.
+      result.leftOut().keySet().stream().filter(result::hasCovered).forEach(finished::add);
+    }
     missed.keySet().removeAll(finished);
     if (hasOwnJvm) {
       followers.removeAll(result.finished());
@@ -197,7 +200,7 @@ final class StepLedger {
     return planned.isEmpty()
         ? null
         : step.noun
-            + " finished "
+            + (step == DeepStep.SHARING ? " ran " : " finished ")
             + finished.size()
             + " of "
             + Plural.of(planned.size(), "test")

@@ -52,7 +52,7 @@ final class Suspicions {
   static Finding ofGuess(Finding finding, String className) {
     return neverFailing(
         finding,
-        ("Redflag shared one instance of %s between two threads, because it holds a concurrent collection or the change removes its synchronization."
+        ("Redflag shared one instance of %s between two threads, because it holds a concurrent collection or the change edits it."
                 + " If it is meant to be shared, annotate it with @ThreadSafe or set the option threadSafe=%s, %s.")
             .formatted(
                 className,

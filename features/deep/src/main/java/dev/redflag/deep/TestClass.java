@@ -29,6 +29,9 @@ final class TestClass {
   /** By test, its time without the set-up before it. */
   final Map<String, Long> tests = new TreeMap<>();
 
+  /** By repeatable test that does not reach the change of the run, its time. */
+  final Map<String, Long> unrelated = new TreeMap<>();
+
   /** The {@linkplain MethodMarks marks} of the methods that the tests have entered. */
   final Set<Integer> marks = new HashSet<>();
 

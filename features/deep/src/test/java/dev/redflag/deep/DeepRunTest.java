@@ -21,6 +21,7 @@ import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
 import dev.redflag.analysis.run.Verdict;
+import dev.redflag.analysis.scan.BaseCode;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.deep.agent.MethodMarks;
@@ -66,6 +67,7 @@ class DeepRunTest {
   private Function<String, String> outcome = test -> "PASSED\t" + test + "\t1 0";
 
   private Run reported = NOTHING;
+  private Run ofBase = NOTHING;
 
   /** Returns what a repetition reports, given its options. */
   private Function<Map<Option, String>, Run> report = options -> reported;
@@ -144,7 +146,7 @@ class DeepRunTest {
       Files.write(session.resolve("deep-2.txt"), lines.stream().limit(running + 1).toList());
       SessionFile file = SessionFile.enter(session);
       file.beginWriting();
-      file.write(report.apply(options));
+      file.write(jvm.classPath().contains(Path.of("/base")) ? ofBase : report.apply(options));
     }
     return new Ended();
   }
@@ -169,12 +171,17 @@ class DeepRunTest {
       Files.write(logs.resolve("deep-1.txt"), log);
       Files.writeString(
           logs.resolve("record-1.json"),
-          "{'environment': {}, 'properties': {}, 'directory': '/project'}");
+          "{'command': {'options': ['-cp', '/project/classes']}, 'environment': {}, 'properties': {}, 'directory': '/project'}");
       deep.execute(scanner);
       Run all = deep.addTo(NOTHING);
       answer = deep.answer(all, FailurePolicy.ALL, run -> run, "").text();
       return all;
     }
+  }
+
+  private static DeepRun.Changes withCopy(Change change) {
+    return (code, classPath, jdk) ->
+        new BaseCode(change, Map.of(Path.of("/project/classes"), Path.of("/base")), null);
   }
 
   private static String entering(String method) {
@@ -216,8 +223,8 @@ class DeepRunTest {
   void aChangeRepeatsOnlyItsTestsAndNamesTheWritersThatWereNotChecked() throws Exception {
     List<String> writers = List.of("Cart.add", "Cart.clear", "Cart.mail", "Cart.pay");
     Change change =
-        new Change(Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Set.of(), Set.of());
-    changes = code -> change;
+        new Change(Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Map.of(), List.of());
+    changes = withCopy(change);
     scanner =
         code ->
             NOTHING.withScan(
@@ -253,6 +260,13 @@ class DeepRunTest {
     execute(Map.of(Option.SINCE, "main"));
 
     assertThat(answer).contains("1. Suspected: Cart.total").doesNotContain("reaches it: Cart.pay.");
+
+    ofBase = reported;
+    execute(Map.of(Option.SINCE, "main"));
+
+    assertThat(answer)
+        .contains("no new entry", "1 older result in the base too")
+        .doesNotContain("1. ");
   }
 
   @Test
@@ -445,15 +459,15 @@ class DeepRunTest {
   }
 
   @Test
-  void anExtraPassSharesTheClassesFromWhichAChangeRemovesSynchronization() throws Exception {
+  void anExtraPassSharesTheClassesThatAChangeEdits() throws Exception {
     changes =
-        code ->
+        withCopy(
             new Change(
                 Map.of("Cart.add", Set.of(), "Tax.rate", Set.of()),
                 Set.of(),
                 Set.of(),
-                Set.of(),
-                Set.of("Cart"));
+                Map.of("Cart", true, "Tax", false),
+                List.of()));
     passed("A#a", 0, "ENTERED " + MethodMarks.of("Tax.rate"));
     passed("B#b", 0, "ENTERED " + MethodMarks.of("Cart.add"));
 

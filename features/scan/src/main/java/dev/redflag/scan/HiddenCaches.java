@@ -3,7 +3,6 @@ package dev.redflag.scan;
 import dev.redflag.analysis.finding.Advice;
 import dev.redflag.analysis.finding.Candidate;
 import dev.redflag.analysis.finding.RaceClass;
-import dev.redflag.analysis.scan.Change;
 import dev.redflag.instrument.effects.CodeStep;
 import dev.redflag.instrument.effects.JdkEffects;
 import dev.redflag.instrument.effects.Sources;
@@ -38,7 +37,7 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
    * Returns the candidates. Only those of a change are likely. A change also shows a cache in a
    * class with other state that changes, because that is often only configuration.
    */
-  static List<Candidate> in(CodeWalk walk, Change change) {
+  static List<Candidate> in(CodeWalk walk, Set<String> changedFields) {
     List<Candidate> candidates = new ArrayList<>();
     for (ScannedClass type : walk.code.classes()) {
       if (type.isChecked
@@ -48,7 +47,7 @@ record HiddenCaches(CodeWalk walk, ScannedClass type) {
         Caches caches = new HiddenCaches(walk, type).find();
         caches.fills.forEach(
             (field, fill) -> {
-              boolean isNew = change.fields().contains(field.toString());
+              boolean isNew = changedFields.contains(field.toString());
               if (isNew || !caches.hasOtherState) {
                 candidates.add(describe(field, fill, isNew, caches.hasOtherState));
               }

@@ -9,6 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the candidates of the classes from which a change removes synchronization. That may have
@@ -16,32 +18,33 @@ import java.util.Optional;
  */
 final class LostGuards {
   private static final String REASON =
-      "this change removes synchronization from its class, and a method changes it without a common lock";
+      "a method changes it without a common lock, and this change removes synchronization from its class";
 
   /** The weight of a write that looks like configuration or start-up. */
   private static final double DOUBTFUL = 0.2;
 
   private LostGuards() {}
 
-  static List<Candidate> in(ScannedCode code, Change change) {
+  /** Returns the candidates, given the fields for which even a setter counts. */
+  static List<Candidate> in(ScannedCode code, Change change, Set<String> fields) {
     if (change.unguarded().isEmpty()) {
       return List.of();
     }
     CodeWalk walk = new CodeWalk(code, NamePattern.of(String.join(":", change.unguarded())));
     walk.run();
     List<Candidate> candidates = new ArrayList<>(StaticScan.candidates(walk));
-    // Even a setter counts for a field whose own declaration has changed.
+
     walk.log.accesses.forEach(
         (variable, accesses) -> {
           if (variable.path().fields.size() == 1
-              && change.fields().contains(variable.path().last().toString())) {
+              && fields.contains(variable.path().last().toString())) {
             unlockedConflict(variable, accesses)
                 .ifPresent(conflict -> candidates.add(conflict.describe(walk, 1)));
           }
         });
     return candidates.stream()
-        .filter(each -> change.unguarded().contains(rootOf(each)) && change.covers(each))
-        .map(LostGuards::explain)
+        .filter(each -> change.unguarded().contains(rootOf(each)))
+        .map(each -> explain(each, change.lostGuardOf(each).orElse(null)))
         .toList();
   }
 
@@ -66,7 +69,7 @@ final class LostGuards {
     return field.substring(0, field.lastIndexOf('.'));
   }
 
-  private static Candidate explain(Candidate candidate) {
+  private static Candidate explain(Candidate candidate, Change.@Nullable LostGuard guard) {
     return new Candidate(
         candidate.variable(),
         candidate.object(),
@@ -74,8 +77,8 @@ final class LostGuards {
         candidate.traits().contains(Candidate.Trait.STATIC) ? null : rootOf(candidate),
         candidate.pattern(),
         candidate.score(),
-        REASON,
-        candidate.fix(),
+        guard == null ? REASON : REASON + ": it " + guard.loss(),
+        guard == null ? candidate.fix() : guard.fix(),
         candidate.write(),
         candidate.other(),
         null,

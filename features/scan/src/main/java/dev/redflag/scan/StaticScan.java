@@ -5,6 +5,7 @@ import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.BaseCode;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -33,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.objectweb.asm.Opcodes;
 
@@ -42,6 +44,10 @@ public final class StaticScan {
    * Each further candidate of one class ranks lower, so that no class fills the top of the list.
    */
   private static final double REPETITION = 0.7;
+
+  private interface Reader {
+    ScannedCode read(List<Path> paths) throws IOException;
+  }
 
   private StaticScan() {}
 
@@ -57,14 +63,25 @@ public final class StaticScan {
     Tool tool = new Tool(version, "scan", System.getProperty("java.vm.version"));
     Run run;
     try (URLClassLoader libraries = loaderOf(request.classPath())) {
-      ScannedCode code =
-          ClassInputs.read(
-              request.paths(),
-              new CheckedNames(request.includes(), request.excludes()),
-              request.classPath().isEmpty() ? path -> null : new ClassFiles.OfLoader(libraries));
+      Reader reader =
+          paths ->
+              ClassInputs.read(
+                  paths,
+                  new CheckedNames(request.includes(), request.excludes()),
+                  request.classPath().isEmpty()
+                      ? path -> null
+                      : new ClassFiles.OfLoader(libraries));
+      Diff diff = request.diff();
+      BaseCode base =
+          diff == null
+              ? BaseCode.UNCHANGED
+              : diff.baseOf(
+                  request.paths(), request.classPath(), Path.of(System.getProperty("java.home")));
       run =
           new Run(tool, List.of(), Coverage.NONE)
-              .withScan(scan(code, request, declared, suppressions));
+              .withScan(scan(reader, request, base, declared, suppressions));
+      String warning = base.warning();
+      run = warning == null ? run : run.withNotice(Notice.Kind.WARNING, warning);
     } catch (OutOfMemoryError e) {
       throw new IOException(
           "the scan ran out of memory; raise the JVM's -Xmx, or scan fewer classes at once", e);
@@ -88,8 +105,13 @@ public final class StaticScan {
   }
 
   private static Scan scan(
-      ScannedCode code, ScanRequest request, NamePattern declared, Suppressions suppressions)
+      Reader reader,
+      ScanRequest request,
+      BaseCode base,
+      NamePattern declared,
+      Suppressions suppressions)
       throws IOException {
+    ScannedCode code = reader.read(request.paths());
     if (code.classes().isEmpty()) {
       throw new IOException(
           "the scan read no class; "
@@ -104,37 +126,80 @@ public final class StaticScan {
     CodeWalk walk = new CodeWalk(code, declared);
     List<String> limited = walk.run();
     Suppressions known = suppressions.knowing(code::annotationsOf);
+    Change change = base.change();
+    Scan all =
+        new Scan(
+                checked,
+                List.copyOf(byVariable(walk, change, change.fields()).values()),
+                code.skipped(),
+                limited)
+            .map(candidate -> candidate.withSuppression(known.coveringId(candidate)));
     Diff diff = request.diff();
-    Change change = diff == null ? Change.NONE : diff.changeIn(request.paths());
+    if (diff == null) {
+      return all;
+    }
+    Predicate<Candidate> isNew =
+        base.obstacle() == null ? absentFrom(base, reader, request, declared) : change::touches;
+    List<String> older =
+        all.likely().stream()
+            .filter(candidate -> base.obstacle() == null && !isNew.test(candidate))
+            .map(Candidate::variable)
+            .toList();
+    return new Scan(
+        checked,
+        all.candidates().stream().filter(isNew).toList(),
+        code.skipped(),
+        limited,
+        new Scan.Since(diff.revision(), change, ChangedWriters.in(walk, change), older));
+  }
+
+  /** Scans the base, and returns the test of whether it lacks a candidate. */
+  private static Predicate<Candidate> absentFrom(
+      BaseCode base, Reader reader, ScanRequest request, NamePattern declared) throws IOException {
+    if (base.copies().isEmpty()) {
+      return candidate -> false;
+    }
+    CodeWalk walk =
+        new CodeWalk(
+            reader.read(
+                request.paths().stream()
+                    .map(path -> base.copies().getOrDefault(path, path))
+                    .toList()),
+            declared);
+    walk.run();
+    Map<String, Candidate> past = byVariable(walk, base.change(), Set.of());
+    return candidate -> {
+      Candidate old = past.get(candidate.variable());
+      return old == null
+          || (base.change().touches(candidate)
+              && (old.pattern() != candidate.pattern()
+                  || (candidate.isLikely() && !old.isLikely())))
+          || base.change().lostGuards().stream()
+              .anyMatch(guard -> guard.members().equals(Set.of(candidate.variable())));
+    };
+  }
+
+  /**
+   * Returns all candidates.
+   *
+   * @param fields the fields that the change has declared or initialized anew in this code
+   */
+  private static Map<String, Candidate> byVariable(
+      CodeWalk walk, Change change, Set<String> fields) {
     Map<String, Candidate> byVariable = new LinkedHashMap<>();
     for (Candidate candidate : candidates(walk)) {
       byVariable.put(candidate.variable(), candidate);
     }
-    HiddenCaches.in(walk, change)
+    HiddenCaches.in(walk, fields)
         .forEach(
             cache ->
                 byVariable.merge(
                     cache.variable(),
                     cache,
                     (other, hidden) -> (hidden.isLikely() && !other.isLikely()) ? hidden : other));
-    LostGuards.in(code, change).forEach(each -> byVariable.putIfAbsent(each.variable(), each));
-    Scan all =
-        new Scan(checked, List.copyOf(byVariable.values()), code.skipped(), limited)
-            .map(candidate -> candidate.withSuppression(known.coveringId(candidate)));
-    if (diff == null) {
-      return all;
-    }
-    List<String> older =
-        all.likely().stream()
-            .filter(candidate -> !change.covers(candidate))
-            .map(Candidate::variable)
-            .toList();
-    return new Scan(
-        checked,
-        all.candidates().stream().filter(change::covers).toList(),
-        code.skipped(),
-        limited,
-        new Scan.Since(diff.revision(), change, ChangedWriters.in(walk, change), older));
+    LostGuards.in(walk.code, change, fields)
+        .forEach(each -> byVariable.putIfAbsent(each.variable(), each));
+    return byVariable;
   }
 
   /** Keeps the worst conflict of each field, and of all that lies behind the same two fields. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.redflag.analysis.finding.Candidate;
+import dev.redflag.analysis.scan.BaseCode;
 import dev.redflag.analysis.scan.Change;
 import dev.redflag.analysis.scan.Scan;
 import dev.redflag.analysis.suppress.Suppressions;
@@ -114,7 +115,7 @@ class ChangeTest {
     try (Stream<Path> files = Files.walk(root)) {
       String[] arguments =
           Stream.concat(
-                  Stream.of("-proc:none", "-d", classes.toString()),
+                  Stream.of("-g", "-proc:none", "-d", classes.toString()),
                   files.map(Path::toString).filter(name -> name.endsWith(".java")))
               .toArray(String[]::new);
       assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
@@ -123,16 +124,29 @@ class ChangeTest {
   }
 
   private Change change() throws IOException {
-    return compileAndDiff().changeIn(List.of(classes));
+    return base().change();
+  }
+
+  private BaseCode base() throws IOException {
+    try (Diff diff = compileAndDiff()) {
+      return diff.baseOf(List.of(classes), List.of(), Path.of(System.getProperty("java.home")));
+    }
+  }
+
+  private void commitAsBase() throws Exception {
+    git("add", ".");
+    git("commit", "-q", "-m", "base");
+    git("branch", "-f", "main");
   }
 
   private Scan scan(boolean isLimited) throws Exception {
-    Diff diff = compileAndDiff();
-    return StaticScan.run(
-            new ScanRequest(List.of(classes), List.of(), "", "", "", isLimited ? diff : null),
-            Suppressions.read(List.of()),
-            "1")
-        .scan();
+    try (Diff diff = compileAndDiff()) {
+      return StaticScan.run(
+              new ScanRequest(List.of(classes), List.of(), "", "", "", isLimited ? diff : null),
+              Suppressions.read(List.of()),
+              "1")
+          .scan();
+    }
   }
 
   private static String shortNames(Stream<String> names) {
@@ -149,7 +163,7 @@ class ChangeTest {
           'return 7;'                     | 'return 8;'                  | Line.total             | ''
           'name.length()'                 | 'name.hashCode()'            | lambda$price$0         | ''
           'volatile '                     | ''                           | add                    | count
-          'new ConcurrentHashMap<>()'     | 'new HashMap<>()'            | price                  | prices
+          'new ConcurrentHashMap<>()'     | 'new HashMap<>()'            | <init> price           | prices
           'public synchronized'           | 'public'                     | price                  | ''
           '  @Deprecated\\n'              | ''                           | price                  | ''
           'synchronized (this) {'         | '{'                          | price                  | ''
@@ -200,6 +214,101 @@ class ChangeTest {
         "a module/src/sales/Cart.java",
         SOURCE.replace("package shop", "package sales").replace("old++", "old--"));
     assertThat(change().reach()).containsOnly("sales.Cart.touch");
+  }
+
+  @Test
+  void aChangedConstantChangesTheFilesThatCopyIt() throws Exception {
+    write(
+        "a module/src/shop/Sql.java",
+        "package shop; class Sql { static final String LOCK = \" for update\"; }");
+    write(
+        "a module/src/shop/Queries.java",
+        "package shop; class Queries { static final String READ = \"select 1\" + Sql.LOCK; }");
+    write(
+        "a module/src/shop/Dao.java",
+        "package shop; class Dao { String read() { return Queries.READ; } int other() { return 1; } }");
+    commitAsBase();
+    write(
+        "a module/src/shop/Sql.java",
+        "package shop; class Sql { static final String LOCK = \"\"; }");
+
+    assertThat(change().reach()).containsOnly("shop.Dao.read");
+  }
+
+  @Test
+  void theBaseCompilesWithAClassThatTheChangeDeletes() throws Exception {
+    write(
+        "a module/src/shop/Old.java", "package shop; class Old { static int one() { return 1; } }");
+    write(CART, SOURCE.replace("return 7;", "return Old.one();"));
+    commitAsBase();
+    Files.delete(root.resolve("a module/src/shop/Old.java"));
+    write(CART, SOURCE);
+
+    BaseCode base = base();
+
+    assertThat(base.obstacle()).isNull();
+    assertThat(change().reach()).containsOnly("shop.Cart$Line.total");
+  }
+
+  @Test
+  void withoutABaseEveryMemberOfAChangedFileIsNewAndNothingIsOlder() throws Exception {
+    write(CART, SOURCE.replace("return 7;", "return Gone.seven();"));
+    commitAsBase();
+    write(CART, SOURCE);
+
+    assertThat(base().warning()).contains("Cart.java:", "cannot find symbol");
+    Scan scan = scan(true);
+    assertThat(scan.candidates()).extracting(Candidate::variable).contains("shop.Cart.old");
+    assertThat(scan.since().older()).isEmpty();
+  }
+
+  @Test
+  void aFileOutsideASparseCheckoutIsNoPartOfTheChange() throws Exception {
+    write("android/Screen.java", "class Screen {}");
+    git("add", ".");
+    git("commit", "-q", "-m", "another project");
+    git("sparse-checkout", "set", "a module");
+
+    assertThat(base()).isEqualTo(BaseCode.UNCHANGED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          'synchronized void add'      | 'void add'           | removes synchronized from Till.add
+          'volatile '                  | ''                   | removes volatile from Till.limit
+          'ConcurrentHashMap'          | 'TreeMap'            | replaces the ConcurrentHashMap in Till.items
+          'total--; }'                 | '} total--;'         | moves a use of total out of the lock in Till.take
+          'lock.lock(); try { total = 0; } finally { lock.unlock(); }' | 'total = 0;' | removes the lock from Till.reset
+          'String name() { Random r = new Random();' | 'Random r = new Random(); String name() {' | moves the Random of Till.name from a local variable into the field r
+          'total++;'                   | 'total += 2;'        | ''
+          """)
+  void aLostGuardIsNamed(String before, String after, String loss) throws Exception {
+    String till =
+        """
+        package shop;
+        import java.util.*;
+        import java.util.concurrent.*;
+        class Till {
+          int total;
+          volatile int limit;
+          final Map<String, String> items = new ConcurrentHashMap<>();
+          final java.util.concurrent.locks.Lock lock = new java.util.concurrent.locks.ReentrantLock();
+          synchronized void add() { total++; }
+          void take() { synchronized (this) { limit = 1; total--; } }
+          void reset() { lock.lock(); try { total = 0; } finally { lock.unlock(); } }
+          String name() { Random r = new Random(); return "" + r.nextInt(); }
+        }
+        """;
+    write("a module/src/shop/Till.java", till);
+    commitAsBase();
+    write("a module/src/shop/Till.java", till.replace(before, after));
+
+    assertThat(change().lostGuards())
+        .extracting(Change.LostGuard::loss)
+        .isEqualTo(loss.isEmpty() ? List.of() : List.of(loss));
   }
 
   @Test
@@ -306,9 +415,7 @@ class ChangeTest {
         }
         """;
     write("a module/src/shop/Till.java", till);
-    git("add", ".");
-    git("commit", "-q", "-m", "till");
-    git("branch", "-f", "main");
+    commitAsBase();
     write("a module/src/shop/Till.java", till.replace(before, after));
 
     assertThat(scan(true).candidates())

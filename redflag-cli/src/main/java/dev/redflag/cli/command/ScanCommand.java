@@ -27,6 +27,7 @@ import dev.redflag.report.text.ScanText;
 import dev.redflag.report.text.UseReport;
 import dev.redflag.scan.ScanRequest;
 import dev.redflag.scan.StaticScan;
+import dev.redflag.scan.change.Diff;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -148,7 +149,7 @@ final class ScanCommand extends Subcommand {
     return ExitStatus.FINE;
   }
 
-  private ScanRequest request() throws OptionException, CommandException {
+  private ScanRequest request(@Nullable Diff diff) throws OptionException, CommandException {
     Map<dev.redflag.agent.options.Option, String> given =
         new HashMap<>(
             Map.of(
@@ -171,14 +172,14 @@ final class ScanCommand extends Subcommand {
         options.twins().threadSafe(),
         options.includes(),
         options.excludes(),
-        DeepLaunch.diffSince(since));
+        diff);
   }
 
   private Run scanAndPrint(PrintWriter out)
       throws CommandException, OptionException, SuppressionException {
-    try {
+    try (Diff diff = DeepLaunch.diffSince(since)) {
       Suppressions known = Suppressions.read(suppressions.sources());
-      Run run = StaticScan.run(request(), known, Version.text());
+      Run run = StaticScan.run(request(diff), known, Version.text());
       out.print(
           UseReport.text(known.uses(run).stream().filter(SuppressionUse::expired).toList(), false));
       out.print(ScanText.of(run.scan(), verbose || failOnCandidates));

@@ -62,7 +62,7 @@ public final class DeepLaunch {
     this.launch = LaunchOptions.exactly(options.ordinary());
     Diff change = diffSince(options.since());
     this.diff = change;
-    this.deep = new DeepRun(options, change == null ? null : change::changeIn, System.err::println);
+    this.deep = new DeepRun(options, change == null ? null : change::baseOf, System.err::println);
     this.tool =
         new Tool(
             Version.text(), launch.options().detector(), System.getProperty("java.vm.version"));
@@ -81,7 +81,8 @@ public final class DeepLaunch {
   public int run() throws CommandException, IOException, InterruptedException, OptionException {
     System.err.println(DeepOptions.INTRODUCTION);
     System.err.println(DeepOptions.firstStep());
-    try (SessionFolder session = Launch.session(launch.texts())) {
+    try (diff;
+        SessionFolder session = Launch.session(launch.texts())) {
       OptionReader.writeSession(launch.texts(), session.path());
       CommandSuite suite =
           new CommandSuite(session.path(), launch.options().report().resolve(LOG), given, command);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The short answer of a search for bugs. The console ends with it, and the HTML report starts with
@@ -19,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param notChecked sentences that say what it left out and why, the most important first
  * @param commands by the id of any result, the command that repeats it
  * @param tests all tests of each shortened list in those sentences, by the text of that list
+ * @param headline what a check of a change has found; null for a check of all code
  */
 @NullMarked
 public record Digest(
@@ -27,7 +29,8 @@ public record Digest(
     List<String> checked,
     List<String> notChecked,
     Map<String, String> commands,
-    Map<String, List<String>> tests) {
+    Map<String, List<String>> tests,
+    @Nullable String headline) {
   private static final int MAX_NOT_CHECKED = 3;
 
   /**
@@ -46,9 +49,21 @@ public record Digest(
       List<String> sentences,
       String command) {}
 
+  /** Creates the answer of a check of all code. */
+  public Digest(
+      List<Entry> entries,
+      List<String> remarks,
+      List<String> checked,
+      List<String> notChecked,
+      Map<String, String> commands,
+      Map<String, List<String>> tests) {
+    this(entries, remarks, checked, notChecked, commands, tests, null);
+  }
+
   /** Returns this answer with the tests that its sentences list. */
   public Digest withTests(Map<String, List<String>> byListText) {
-    return new Digest(entries, remarks, checked, notChecked, commands, Map.copyOf(byListText));
+    return new Digest(
+        entries, remarks, checked, notChecked, commands, Map.copyOf(byListText), headline);
   }
 
   /** Returns all tests of the list in a sentence of {@link #notChecked}, if it has one. */
@@ -70,6 +85,9 @@ public record Digest(
 
   /** Returns the sentence above the entries. */
   public String heading() {
+    if (headline != null) {
+      return headline;
+    }
     return entries.isEmpty()
         ? "Found no bug to report in what was checked."
         : "Found, with the strongest evidence first:";

@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,14 @@ public record Sharing(
   /** Returns the classes that are written for several threads, and that no two have used. */
   public List<ProjectClass> untested() {
     return classes.stream().filter(ProjectClass::isUntested).toList();
+  }
+
+  /** Returns the names of the classes that two threads have shared. */
+  public Set<String> sharedClasses() {
+    return classes.stream()
+        .filter(ProjectClass::shared)
+        .map(ProjectClass::name)
+        .collect(Collectors.toSet());
   }
 
   public Sharing withTwins(@Nullable Twinning result) {

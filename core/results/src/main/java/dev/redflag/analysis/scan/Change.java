@@ -1,58 +1,72 @@
 package dev.redflag.analysis.scan;
 
-import dev.redflag.analysis.finding.Candidate;
-import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
-import dev.redflag.analysis.finding.RowRace;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The code that has changed since a revision. Members are named as in {@code com.acme.Cart.add}.
+ * How compiled code differs from that of the base revision. Members are named as in {@code
+ * com.acme.Cart.add}.
  *
  * @param methods by changed method, all its lines, which distinguish it from its overloads
  * @param fields the fields whose declaration or initial value has changed
- * @param users the methods that use such a field, or that call a changed abstract method
- * @param used the fields that changed methods access, and the bare names of the methods they call
- * @param unguarded the classes from which synchronization was removed
+ * @param users the methods that use such a field, or that call a changed method without a body
+ * @param classes the changed classes that have state, each with whether the base has it too
+ * @param lostGuards the protection that the base has, and the changed code lacks
  */
 public record Change(
     Map<String, Set<Integer>> methods,
     Set<String> fields,
     Set<String> users,
-    Set<String> used,
-    Set<String> unguarded) {
-  public static final Change NONE = new Change(Map.of(), Set.of(), Set.of(), Set.of(), Set.of());
+    Map<String, Boolean> classes,
+    List<LostGuard> lostGuards) {
+  public static final Change NONE = new Change(Map.of(), Set.of(), Set.of(), Map.of(), List.of());
 
   private static final Pattern LINE = Pattern.compile(":(\\d{1,9})\\)$");
+
+  /**
+   * Something that kept threads apart in the base.
+   *
+   * @param owner its class
+   * @param members the method that had it, if any, and the fields that it protected
+   * @param loss what the change does, as a clause without its subject
+   * @param fix how to restore it, as a clause
+   */
+  public record LostGuard(String owner, Set<String> members, String loss, String fix) {}
 
   public Change {
     methods = Map.copyOf(methods);
     fields = Set.copyOf(fields);
     users = Set.copyOf(users);
-    used = Set.copyOf(used);
-    unguarded = Set.copyOf(unguarded);
+    classes = Map.copyOf(classes);
+    lostGuards = List.copyOf(lostGuards);
   }
 
   public Change plus(Change other) {
-    Map<String, Set<Integer>> all = new HashMap<>(methods);
-    all.putAll(other.methods);
     return new Change(
-        all,
+        union(methods, other.methods),
         union(fields, other.fields),
         union(users, other.users),
-        union(used, other.used),
-        union(unguarded, other.unguarded));
+        union(classes, other.classes),
+        Stream.concat(lostGuards.stream(), other.lostGuards.stream()).distinct().toList());
+  }
+
+  private static <V> Map<String, V> union(Map<String, V> one, Map<String, V> other) {
+    Map<String, V> all = new HashMap<>(one);
+    all.putAll(other);
+    return all;
   }
 
   private static Set<String> union(Set<String> one, Set<String> other) {
@@ -66,6 +80,11 @@ public record Change(
     return union(methods.keySet(), users);
   }
 
+  /** Returns the classes that have lost a guard. */
+  public Set<String> unguarded() {
+    return lostGuards.stream().map(LostGuard::owner).collect(Collectors.toCollection(TreeSet::new));
+  }
+
   /** Returns true if a stack frame lies in a changed method. */
   public boolean contains(String frame) {
     Set<Integer> lines = methods.get(Frames.method(frame));
@@ -74,36 +93,36 @@ public record Change(
         && (lines.isEmpty() || !line.find() || lines.contains(Integer.valueOf(line.group(1))));
   }
 
-  /** Returns true if a result's variable or statements have changed, or a method on its stacks. */
-  public boolean covers(Result result) {
-    return result.lanes().stream().flatMap(lane -> lane.stack().stream()).anyMatch(this::contains)
-        || result.match(
-            this::coversFinding, this::coversFailure, this::coversRows, this::coversCandidate);
+  /** Returns true if a result's variable has changed, or a method on its stacks. */
+  public boolean touches(Result result) {
+    return framesOf(result).anyMatch(this::contains) || fieldsOf(result).anyMatch(fields::contains);
   }
 
-  /** A candidate shows only two of the accesses to its variable. */
-  private boolean coversCandidate(Candidate candidate) {
-    return used.contains(candidate.variable())
-        || fields.contains(candidate.variable())
-        || !Collections.disjoint(fields, candidate.sharedThrough());
+  /** Returns the lost guard of a result's variable, or else of a method on its stacks. */
+  public Optional<LostGuard> lostGuardOf(Result result) {
+    List<String> names =
+        Stream.concat(fieldsOf(result), framesOf(result).map(Frames::method)).distinct().toList();
+    return lostGuards.stream()
+        .filter(guard -> names.stream().anyMatch(guard.members::contains))
+        .max(
+            Comparator.comparingLong(
+                guard -> names.stream().filter(guard.members::contains).count()));
   }
 
-  private boolean coversFinding(Finding finding) {
-    return variablesOf(finding).anyMatch(fields::contains)
-        || finding.accesses().stream()
-            .flatMap(access -> Stream.concat(access.stack().stream(), access.startedAt().stream()))
-            .anyMatch(this::contains);
+  private static Stream<String> framesOf(Result result) {
+    return result.lanes().stream().flatMap(lane -> lane.stack().stream());
   }
 
-  private boolean coversFailure(Failure failure) {
-    return failure.details().stream()
-            .map(line -> line.strip().replaceFirst("^at ", ""))
-            .anyMatch(this::contains)
-        || failure.steps().stream()
-            .anyMatch(step -> users.contains(Frames.method(step.location())));
+  private static Stream<String> fieldsOf(Result result) {
+    return result.match(
+        Change::fieldsOfFinding,
+        failure -> Stream.empty(),
+        rows -> Stream.empty(),
+        candidate ->
+            Stream.concat(Stream.of(candidate.variable()), candidate.sharedThrough().stream()));
   }
 
-  private static Stream<String> variablesOf(Finding finding) {
+  private static Stream<String> fieldsOfFinding(Finding finding) {
     FindingContext context = finding.context();
     FindingContext.Owner owner = context.owner();
     return Stream.of(
@@ -113,19 +132,5 @@ public record Change(
             Stream.ofNullable(context.sharedField()),
             Stream.ofNullable(owner == null ? null : owner.holder()))
         .flatMap(names -> names);
-  }
-
-  /** A statement has only one frame, so a changed method may lie between it and the entry. */
-  private boolean coversRows(RowRace race) {
-    List<String> issuers =
-        race.steps().stream()
-            .filter(step -> !step.sql().equals("commit"))
-            .map(step -> Frames.method(step.location()))
-            .toList();
-    return reach().contains(race.method())
-        || !Collections.disjoint(users, issuers)
-        || (!issuers.isEmpty()
-            && issuers.stream()
-                .allMatch(method -> used.contains(method.substring(method.lastIndexOf('.') + 1))));
   }
 }

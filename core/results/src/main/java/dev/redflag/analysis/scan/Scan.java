@@ -30,7 +30,7 @@ public record Scan(
    * What a scan knows about the change since a revision.
    *
    * @param writers the methods of the change that write shared state or rows
-   * @param older the variables of the likely candidates outside the change
+   * @param older the variables of the likely candidates that the base has too
    */
   public record Since(String revision, Change change, List<String> writers, List<String> older) {}
 

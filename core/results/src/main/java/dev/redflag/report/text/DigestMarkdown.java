@@ -27,7 +27,9 @@ public final class DigestMarkdown {
 
   private String pageOf(String verdict, Digest digest) {
     StringBuilder out = new StringBuilder("## Redflag\n\n");
-    out.append(verdict).append("\n\n").append(digest.heading()).append("\n\n");
+    String heading = text(digest.heading());
+    (digest.headline() == null ? List.of(verdict, heading) : List.of(heading, verdict))
+        .forEach(paragraph -> out.append(paragraph).append("\n\n"));
     int number = 1;
     for (Digest.Entry entry : digest.entries()) {
       out.append("### ")
@@ -63,7 +65,10 @@ public final class DigestMarkdown {
   private String text(String sentence) {
     StringBuilder out = new StringBuilder();
     for (String word : oneLine(sentence).split(" ", -1)) {
-      out.append(WORD_WITH_MARKUP.matcher(word).matches() ? code(word) : word).append(' ');
+      String bare = word.replaceFirst("[,.;:]+$", "");
+      out.append(WORD_WITH_MARKUP.matcher(bare).matches() ? code(bare) : bare)
+          .append(word, bare.length(), word.length())
+          .append(' ');
     }
     return out.toString().strip();
   }

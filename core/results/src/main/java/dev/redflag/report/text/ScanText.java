@@ -87,7 +87,7 @@ public final class ScanText {
               + " is listed."
               + (since.older().isEmpty()
                   ? ""
-                  : " Other code has "
+                  : " The base already has "
                       + Plural.of(since.older().size(), "likely candidate")
                       + ": "
                       + FirstNames.of(since.older())));

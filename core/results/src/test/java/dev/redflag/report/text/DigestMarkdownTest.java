@@ -43,7 +43,7 @@ class DigestMarkdownTest {
 
             At `Cart.<init>(Cart.java:3)`
 
-            It failed: `<img` `src=x>` `[see](https://example.invalid)` `@team` `#1` `**now**.` Fix: lock it.
+            It failed: `<img` `src=x>` `[see](https://example.invalid)` `@team` `#1` `**now**`. Fix: lock it.
 
             Repeat: `mvn verify`
 
@@ -53,7 +53,7 @@ class DigestMarkdownTest {
 
             ### Not checked
 
-            - `A#b_c.`
+            - `A#b_c`.
             """);
   }
 }

@@ -61,6 +61,9 @@ final class DeepJvm {
     Overlaps overlaps = new Overlaps();
     JvmHook.watchEntries(overlaps, watch.entered);
 
+    if (recorder != null || (plan != null && plan.launch() != null)) {
+      instrumentation.addTransformer(new CodeRoots(run.roles(), log), true);
+    }
     if (recorder != null) {
       WritingMethods writers = new WritingMethods(run.roles());
       JvmHook.watchStatements(

@@ -99,12 +99,9 @@ public final class MethodMarks implements ClassFileTransformer {
     boolean isJdbc =
         ConstantPools.hasText(bytes, STATEMENTS.get(0))
             || ConstantPools.hasText(bytes, "executeUpdate");
-    if (root != null && isMain) {
-      log.addOnce(TestLog.Kind.CODE, "", root.toString());
+    if (isMain) {
       overlaps.addMainClass(className);
-    } else if (root != null && isTest) {
-      log.addOnce(TestLog.Kind.TEST_CODE, "", root.toString());
-    } else if (!isJdbc) {
+    } else if (!isTest && !isJdbc) {
       return null;
     }
     ClassReader reader = new ClassReader(bytes);

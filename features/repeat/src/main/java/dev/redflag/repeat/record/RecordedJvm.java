@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.jar.JarFile;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,9 @@ public record RecordedJvm(
   private static final Pattern OWN_PROPERTY =
       Pattern.compile(
           "java\\.class\\.path|sun\\.java\\.command|jdk\\.module\\..*|com\\.sun\\.management\\..*");
+
+  private static final Pattern PATH_ENTRY =
+      Pattern.compile("([^=%1$s]+?)[/\\\\]?(?=[=%1$s]|$)".formatted(File.pathSeparator));
 
   /**
    * Records this JVM, in the thread of its first test.
@@ -88,6 +94,47 @@ public record RecordedJvm(
       }
       return entries.toString();
     }
+  }
+
+  /** Returns the entries of the class path and of the module path. */
+  public List<Path> classPath() {
+    List<String> options = command.options();
+    return IntStream.range(0, options.size())
+        .filter(
+            i ->
+                (i > 0 && options.get(i - 1).equals("-cp"))
+                    || options.get(i).startsWith("--module-path="))
+        .mapToObj(i -> options.get(i).replaceFirst("^--module-path=", ""))
+        .flatMap(path -> Stream.of(path.split(File.pathSeparator, -1)))
+        .filter(entry -> !entry.isEmpty())
+        .map(Path.of(directory)::resolve)
+        .toList();
+  }
+
+  /** Returns this JVM with other directories in place of some entries of its paths. */
+  public RecordedJvm replacing(Map<Path, Path> entries) {
+    if (entries.isEmpty()) {
+      return this;
+    }
+    Map<String, String> texts = new HashMap<>();
+    entries.forEach((entry, other) -> texts.put(entry.toString(), other.toString()));
+    List<String> options =
+        command.options().stream()
+            .map(
+                option ->
+                    PATH_ENTRY
+                        .matcher(option)
+                        .replaceAll(
+                            entry ->
+                                Matcher.quoteReplacement(
+                                    texts.getOrDefault(entry.group(1), entry.group()))))
+            .toList();
+    return new RecordedJvm(
+        new JvmCommand(command.java(), command.agent(), options),
+        directory,
+        environment,
+        properties,
+        started);
   }
 
   public void writeTo(Path logs, String jvm) throws IOException {

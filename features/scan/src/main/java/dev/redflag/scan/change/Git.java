@@ -17,15 +17,25 @@ import java.util.Map;
  */
 record Git(Path directory, Path scratch, Map<String, String> environment) {
   /** How a command has ended. */
-  record Reply(boolean isSuccess, String output, String error) {}
+  @SuppressWarnings("ArrayRecordComponent")
+  record Reply(boolean isSuccess, byte[] bytes, String error) {
+    String output() {
+      return new String(bytes, StandardCharsets.UTF_8);
+    }
+  }
 
   /** Returns the output of a command that must succeed. */
   String require(String... arguments) throws IOException {
+    return new String(bytes(arguments), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the binary output of a command that must succeed. */
+  byte[] bytes(String... arguments) throws IOException {
     Reply reply = run(arguments);
     if (!reply.isSuccess) {
       throw new IOException("git " + arguments[0] + " failed (" + reply.error + ")");
     }
-    return reply.output;
+    return reply.bytes;
   }
 
   Reply run(String... arguments) throws IOException {
@@ -47,7 +57,7 @@ record Git(Path directory, Path scratch, Map<String, String> environment) {
     }
     try {
       process.getOutputStream().close();
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      byte[] output = process.getInputStream().readAllBytes();
       boolean isSuccess = process.waitFor() == 0;
       String error = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
       return new Reply(isSuccess, output, error.lines().findFirst().orElse(""));

@@ -1,4 +1,4 @@
-/** Finds the methods and fields that have changed since a Git revision. */
+/** Compiles the base revision of a change, and compares its classes with the present ones. */
 @NullMarked
 package dev.redflag.scan.change;
 

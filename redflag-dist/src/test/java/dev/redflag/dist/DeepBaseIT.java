@@ -1,0 +1,197 @@
+package dev.redflag.dist;
+
+import static dev.redflag.dist.SmallProject.Framework.JUPITER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** That the base revision decides what a change has broken. */
+@Tag("full")
+@ParameterizedClass
+@MethodSource("dev.redflag.dist.SmallProject#tools")
+class DeepBaseIT {
+  private final String tool;
+  private SmallProject project;
+
+  DeepBaseIT(String tool) {
+    this.tool = tool;
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stopDaemon(String tool) throws IOException {
+    if (!tool.equals(SmallProject.MAVEN)) {
+      GradlePluginIT.stopDaemon(tool);
+    }
+  }
+
+  private void commit(String test, String... classes) throws IOException {
+    project = new SmallProject(tool, JUPITER);
+    project.database("create table account (balance int); insert into account values (0)");
+    for (String each : classes) {
+      project.main(each);
+    }
+    project.test(test);
+    project
+        .paste(
+            "git init -q -b main && git add . && git -c user.name=a -c user.email=a@example.invalid -c commit.gpgSign=false commit -q -m first")
+        .passed();
+  }
+
+  private Execution check() throws IOException {
+    return project.run("check", "deep", "since=main");
+  }
+
+  @Test
+  void aChangedConstantOrFactoryBreaksUnchangedMethods() throws IOException {
+    String sql =
+        "public class Sql { static final String BALANCE = \"select balance from account for update\"; }";
+    String tables =
+        "public class Tables { static <K, V> Map<K, V> create() { return new ConcurrentHashMap<>(); } }";
+    commit(
+        """
+        class BankTest {
+          @Test void deposits() throws Exception { Db.run("select 1"); new Bank().deposit(); }
+          @Test void publishes() { Rates.publish("EUR"); }
+        }
+        """,
+        sql,
+        tables,
+        """
+        public class Bank {
+          public void deposit() throws java.sql.SQLException {
+            try (var c = java.sql.DriverManager.getConnection(Db.URL); var s = c.createStatement()) {
+              c.setAutoCommit(false);
+              var row = s.executeQuery(Sql.BALANCE);
+              row.next();
+              s.executeUpdate("update account set balance = " + (row.getInt(1) + 5));
+              c.commit();
+            }
+          }
+        }
+        """,
+        """
+        public class Rates {
+          private static final Map<String, Integer> RATES = Tables.create();
+          public static void publish(String currency) { RATES.put(currency, 1); }
+        }
+        """);
+    project.main(sql.replace(" for update", ""));
+    project.main(tables.replace("ConcurrentHashMap", "LinkedHashMap"));
+
+    assertThat(check().failed())
+        .contains(
+            "The change has 2 new entries.",
+            "1. Harm shown: com.acme.Bank.deposit",
+            "2. Proved race: com.acme.Rates.RATES",
+            "cannot fail the run: com.acme.Tickets.last. Run");
+  }
+
+  @Test
+  void aLostGuardFailsTheBuildAndIsNamed() throws IOException {
+    String uplink =
+        "public class Uplink { private int sent; public synchronized int send() { return ++sent; } }";
+    String signer =
+        """
+        public class Signer {
+          private final String prefix = String.valueOf(1);
+          public String sign(String text) { StringBuilder out = new StringBuilder(); out.setLength(0); return out.append(prefix).append(text).toString(); }
+        }
+        """;
+    commit(
+        """
+        class UplinkTest {
+          @Test void counts() { Uplink uplink = new Uplink(); uplink.send(); Assertions.assertEquals(2, uplink.send()); }
+          @Test void signs() { new Signer().sign("a"); }
+        }
+        """,
+        uplink,
+        signer);
+    project.main(uplink.replace("synchronized ", ""));
+    project.main(
+        signer.replace(
+            "public String sign(String text) { StringBuilder out = new StringBuilder();",
+            "private final StringBuilder out = new StringBuilder(); public String sign(String text) {"));
+
+    assertThat(check().failed())
+        .contains(
+            "The change has 2 new entries.",
+            "Proved race: com.acme.Uplink.sent",
+            "This change removes synchronized from Uplink.send.",
+            "Fix: restore synchronized in Uplink.send.",
+            "Proved race: com.acme.Signer.out",
+            "Fix: make the StringBuilder a local variable of Signer.sign again.")
+        .doesNotContain("Look for a concurrency bug");
+  }
+
+  @Test
+  void aClassThatWasNeverSafeGetsNoEntryAndOneThatWasIsSuspected() throws IOException {
+    String mail =
+        """
+        public class Mail {
+          private final List<String> receivers = new ArrayList<>();
+          private String subject = "";
+          public Mail to(String receiver) { receivers.add(receiver); return this; }
+          public Mail about(String text) { subject = text; return this; }
+          public String send() { return String.join(",", receivers) + subject; }
+          public CompletableFuture<String> sendLater() { return CompletableFuture.supplyAsync(this::send); }
+        }
+        """;
+    String routes =
+        """
+        public class Routes {
+          private volatile Map<String, String> routes = Map.of();
+          public synchronized void reload(Map<String, String> source) { routes = Map.copyOf(source); }
+          public String find(String name) { return routes.get(name); }
+        }
+        """;
+    commit(
+        """
+        class MailTest {
+          @Test void sends() { new Mail().to("ann").about("Hi").send(); }
+          @Test void reloads() { Routes routes = new Routes(); routes.reload(Map.of("home", "/")); routes.reload(Map.of("home", "/")); routes.find("home"); }
+        }
+        """,
+        mail,
+        routes);
+    project.main(mail.replace("\",\"", "\";\""));
+    project.main(
+        routes
+            .replace("public synchronized", "private boolean complete; public synchronized")
+            .replace("(source); }", "(source); complete = true; }")
+            .replace("return routes", "return !complete ? null : routes"));
+
+    assertThat(check().passed())
+        .contains("The change has 1 new entry.", "1. Suspected: com.acme.Routes.complete")
+        .doesNotContain("com.acme.Mail.");
+    project.run("check", "deep", "since=main", "failOnSuspected=true").failed();
+  }
+
+  @Test
+  void anOlderRaceOfTheOrdinaryRunFollowsWithAMark() throws IOException {
+    commit(
+        """
+        class PumpTest {
+          @Test void turns() throws InterruptedException { Thread other = new Thread(Tickets::next); other.start(); Tickets.next(); other.join(); }
+        }
+        """,
+        "public class Labels { public static String of(int n) { return \"#\" + n; } }");
+    project.main(
+        """
+        public class Labels {
+          private static final Map<Integer, String> MADE = new HashMap<>();
+          public static String of(int n) { return MADE.computeIfAbsent(n, key -> "#" + key); }
+        }
+        """);
+
+    assertThat(check().failed())
+        .containsSubsequence(
+            "The change has 1 new entry, and the ordinary run has 1 older one. No two threads shared 1 changed class: com.acme.Labels.",
+            "1. Likely candidate: com.acme.Labels.MADE",
+            "2. Proved race (older): com.acme.Tickets.last");
+  }
+}
