@@ -157,13 +157,14 @@ final class CellRing {
 
   /** Returns the first number of the next block that is not open, and marks that block as open. */
   private static long claim() {
-    while (blockOf(nextStart).isOpen) {
-      nextStart += BLOCK;
+    long start = nextStart;
+    while (blockOf(start).isOpen) {
+      start += BLOCK;
     }
-    blockOf(nextStart).isOpen = true;
+    blockOf(start).isOpen = true;
     openBlocks++;
-    nextStart += BLOCK;
-    return nextStart - BLOCK;
+    nextStart = start + BLOCK;
+    return start;
   }
 
   @ForceInline
