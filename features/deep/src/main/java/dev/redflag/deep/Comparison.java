@@ -116,8 +116,11 @@ final class Comparison {
     return judged.getOrDefault(finding.id(), finding);
   }
 
-  /** Returns the sentence on how the change has caused a result, or null if that is not known. */
+  /** Returns the sentence on why a result counts as new, or null if there is nothing to add. */
   @Nullable String causeOf(Result result) {
+    if (ages.get(result.id()) == Age.UNKNOWN) {
+      return "Its test could not run on the base, so it counts as new.";
+    }
     Change.LostGuard guard = causes.get(result.id());
     return guard == null
         ? null

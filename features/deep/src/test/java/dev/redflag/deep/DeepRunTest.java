@@ -261,6 +261,8 @@ class DeepRunTest {
 
     assertThat(answer).contains("1. Suspected: Cart.total").doesNotContain("reaches it: Cart.pay.");
 
+    assertThat(answer).contains("Its test could not run on the base, so it counts as new.");
+
     ofBase = reported;
     execute(Map.of(Option.SINCE, "main"));
 

@@ -263,6 +263,25 @@ class ChangeTest {
   }
 
   @Test
+  void theBaseHasItsOwnResources() throws Exception {
+    write("a module/src/resources/schema.sql", "unique");
+    write("a module/src/resources/gone.txt", "old");
+    commitAsBase();
+    write("a module/src/resources/schema.sql", "any");
+    Files.delete(root.resolve("a module/src/resources/gone.txt"));
+    Files.writeString(classes.resolve("schema.sql"), "any");
+
+    try (Diff diff = compileAndDiff()) {
+      Path copy =
+          diff.baseOf(List.of(classes), List.of(), Path.of(System.getProperty("java.home")))
+              .copies()
+              .get(classes);
+      assertThat(copy.resolve("schema.sql")).hasContent("unique");
+      assertThat(copy.resolve("gone.txt")).hasContent("old");
+    }
+  }
+
+  @Test
   void aFileOutsideASparseCheckoutIsNoPartOfTheChange() throws Exception {
     write("android/Screen.java", "class Screen {}");
     git("add", ".");

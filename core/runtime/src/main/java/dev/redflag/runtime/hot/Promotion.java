@@ -36,6 +36,7 @@ final class Promotion extends Sweepable implements EarlierHistory {
   /** Cleared by the first collection after the last sweep. */
   private volatile WeakReference<Object> sentinel = new WeakReference<>(new Object());
 
+  @SuppressWarnings("unused") // through SWEEPING
   private volatile int sweeping;
 
   /** Guarded by {@link #sweeping}. */

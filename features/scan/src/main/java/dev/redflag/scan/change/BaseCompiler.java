@@ -7,7 +7,6 @@ import java.io.InterruptedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +49,8 @@ record BaseCompiler(Edits edits, Path directory, List<Path> classPath, Path jdk)
     Set<String> roots = new TreeSet<>();
     for (Edits.Edit edit : edits.sources) {
       SourceFile before = edit.before();
-      if (before != null && before.isJava() && tryExport(before)) {
+      if (before != null && before.isJava()) {
+        export(before);
         roots.add(sources().resolve(before.root()).toString());
       }
     }
@@ -66,9 +66,7 @@ record BaseCompiler(Edits edits, Path directory, List<Path> classPath, Path jdk)
     }
     arguments.addAll(processing());
     for (SourceFile file : files) {
-      if (tryExport(file)) {
-        arguments.add(sources().resolve(file.path()).toString());
-      }
+      arguments.add(export(file).toString());
     }
     run(arguments);
     return ClassInputs.bytesOf(List.of(output));
@@ -78,16 +76,10 @@ record BaseCompiler(Edits edits, Path directory, List<Path> classPath, Path jdk)
     return directory.resolve("sources");
   }
 
-  /** Returns false if this platform has no name for the file, so that no build has read it. */
-  private boolean tryExport(SourceFile file) throws IOException {
-    try {
-      Path copy = sources().resolve(file.path());
-      Files.createDirectories(copy.resolveSibling("."));
-      Files.writeString(copy, file.text());
-      return true;
-    } catch (InvalidPathException e) {
-      return false;
-    }
+  private Path export(SourceFile file) throws IOException {
+    Path copy = sources().resolve(file.path());
+    Files.createDirectories(copy.resolveSibling("."));
+    return Files.writeString(copy, file.text());
   }
 
   private static String join(Stream<?> paths) {
@@ -103,7 +95,7 @@ record BaseCompiler(Edits edits, Path directory, List<Path> classPath, Path jdk)
       return List.of("-proc:none");
     }
     for (SourceFile settings : edits.lombokSettings()) {
-      tryExport(settings);
+      export(settings);
     }
     return List.of("-processorpath", join(lombok.stream()), "-processor", LOMBOK);
   }

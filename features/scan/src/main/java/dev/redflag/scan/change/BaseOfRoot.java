@@ -207,7 +207,10 @@ final class BaseOfRoot {
     for (Edits.Resource resource : edits.resources) {
       Path file = copy.resolve(resource.name());
       // Another module may have a resource of the same name.
-      if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), resource.after())) {
+      if (resource.after() == null && resource.before() != null && !Files.exists(file)) {
+        write(file, resource.before());
+      } else if (Files.isRegularFile(file)
+          && Arrays.equals(Files.readAllBytes(file), resource.after())) {
         differs = true;
         Files.delete(file);
         if (resource.before() != null) {

@@ -97,8 +97,11 @@ final class Edits {
 
   private void add(String before, @Nullable String blob, @Nullable String after, String path)
       throws IOException {
-    byte[] present = (after == null || !isRelevant(path)) ? null : read(after);
-    if (!isRelevant(path) || (after != null && present == null)) {
+    if (!isRelevant(path) || !hasName(before) || !hasName(path)) {
+      return;
+    }
+    byte[] present = after == null ? null : read(after);
+    if (after != null && present == null) {
       return;
     }
     byte[] past = blob == null ? null : git.bytes("cat-file", "blob", blob);
@@ -114,13 +117,18 @@ final class Edits {
     return (path == null || bytes == null) ? null : SourceFile.of(path, new String(bytes, UTF_8));
   }
 
-  /** Returns null for a file that no compiler has read: it is not checked out, or has no name. */
+  /** Returns null for a file that is not checked out. */
   private byte @Nullable [] read(String path) throws IOException {
+    Path file = git.directory().resolve(path);
+    return Files.isRegularFile(file) ? Files.readAllBytes(file) : null;
+  }
+
+  /** Returns false if this locale cannot name a file, so that no build in it has read that file. */
+  private static boolean hasName(String path) {
     try {
-      Path file = git.directory().resolve(path);
-      return Files.isRegularFile(file) ? Files.readAllBytes(file) : null;
+      return !Path.of(path).toString().isEmpty();
     } catch (InvalidPathException e) {
-      return null;
+      return false;
     }
   }
 
@@ -139,7 +147,7 @@ final class Edits {
 
   private List<SourceFile> readAll(String names) throws IOException {
     List<SourceFile> files = new ArrayList<>();
-    for (String path : namesIn(names).toList()) {
+    for (String path : namesIn(names).filter(Edits::hasName).toList()) {
       Stream.ofNullable(sourceOf(path, read(path))).forEach(files::add);
     }
     return files;
