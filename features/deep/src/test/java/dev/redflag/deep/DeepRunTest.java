@@ -68,6 +68,7 @@ class DeepRunTest {
 
   private Run reported = NOTHING;
   private Run ofBase = NOTHING;
+  private Function<String, String> outcomeOnBase = outcome;
 
   /** Returns what a repetition reports, given its options. */
   private Function<Map<Option, String>, Run> report = options -> reported;
@@ -139,14 +140,16 @@ class DeepRunTest {
     repetitions.add(step + ' ' + String.join(" ", plan.launch().tests().containers()));
     optionsByStep.put(step, options);
     plans.put(step, plan);
-    List<String> lines = plan.lastStarts().keySet().stream().map(outcome).toList();
+    boolean isOnBase = jvm.classPath().contains(Path.of("/base"));
+    List<String> lines =
+        plan.lastStarts().keySet().stream().map(isOnBase ? outcomeOnBase : outcome).toList();
     if (!lines.contains(null)) {
       // A JVM ends with the test that it has stopped.
       long running = lines.stream().takeWhile(line -> !line.startsWith("STOPPED")).count();
       Files.write(session.resolve("deep-2.txt"), lines.stream().limit(running + 1).toList());
       SessionFile file = SessionFile.enter(session);
       file.beginWriting();
-      file.write(jvm.classPath().contains(Path.of("/base")) ? ofBase : report.apply(options));
+      file.write(isOnBase ? ofBase : report.apply(options));
     }
     return new Ended();
   }
@@ -260,6 +263,11 @@ class DeepRunTest {
     execute(Map.of(Option.SINCE, "main"));
 
     assertThat(answer).contains("1. Suspected: Cart.total").doesNotContain("reaches it: Cart.pay.");
+
+    assertThat(answer).doesNotContain("could not run on the base");
+
+    outcomeOnBase = test -> "FAILED\t" + test + "\t1 0";
+    execute(Map.of(Option.SINCE, "main"));
 
     assertThat(answer).contains("Its test could not run on the base, so it counts as new.");
 
