@@ -42,7 +42,7 @@ public abstract class DeepTask extends ResultsTask {
   void run(BuildResult ordinary, ProjectSettings settings) throws BuildException {
     DeepBuild deep = getRunning().get().deepSearch(settings);
     deep.run().addCompilePath(getClasspath().getFiles().stream().map(File::toPath).toList());
-    deep.execute(() -> ScanTask.scanOf(getClasses(), getClasspath(), getScanned().get()));
+    deep.execute(() -> ScanTask.scanOf(getClasses(), getClasspath(), getScanned().get(), deep));
     deep.check(ordinary.withSteps(deep), !settings.writingBaseline());
   }
 }

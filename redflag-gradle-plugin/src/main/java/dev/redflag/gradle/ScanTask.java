@@ -2,6 +2,7 @@ package dev.redflag.gradle;
 
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildScan;
+import dev.redflag.build.DeepBuild;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.gradle.api.tasks.SourceSet;
 import org.gradle.api.tasks.SourceSetContainer;
 import org.gradle.api.tasks.TaskAction;
 import org.gradle.api.tasks.UntrackedTask;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the likely races in the main classes of all projects, without running them. */
 @UntrackedTask(because = "It prints the candidates")
@@ -64,15 +66,14 @@ public abstract class ScanTask extends DefaultTask {
   static BuildScan scanOf(
       ConfigurableFileCollection classes,
       ConfigurableFileCollection classPath,
-      List<ProjectSettings> projects)
+      List<ProjectSettings> projects,
+      @Nullable DeepBuild deep)
       throws BuildException {
     return new BuildScan(
         existing(classes),
         existing(classPath),
-        projects.stream()
-            .filter(project -> !project.skip())
-            .map(ProjectSettings::options)
-            .toList());
+        projects.stream().filter(project -> !project.skip()).map(ProjectSettings::options).toList(),
+        deep);
   }
 
   /** Scans the classes, and prints the candidates. */
@@ -82,7 +83,7 @@ public abstract class ScanTask extends DefaultTask {
       return;
     }
     try {
-      BuildScan scan = scanOf(getClasses(), getClasspath(), getSettings().get());
+      BuildScan scan = scanOf(getClasses(), getClasspath(), getSettings().get(), null);
       getRunning().get().scan = scan;
       getLogger().lifecycle("{}", scan.text().stripTrailing());
       scan.check();

@@ -31,7 +31,7 @@ public final class DeepMojo extends RedflagMojo {
               "the tests of Failsafe did not run. To include them, run: "
                   + MavenCommands.deepWithAllTests(session));
     }
-    deep.execute(reactor.scanned()::scanQuietly);
+    deep.execute(() -> reactor.scanned().scanQuietly(deep));
     deep.check(reactor.result(checked), !reactor.writesBaseline());
   }
 }

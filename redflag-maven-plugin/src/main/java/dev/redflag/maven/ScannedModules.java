@@ -3,6 +3,7 @@ package dev.redflag.maven;
 import dev.redflag.build.BuildException;
 import dev.redflag.build.BuildOptions;
 import dev.redflag.build.BuildScan;
+import dev.redflag.build.DeepBuild;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -90,7 +91,7 @@ final class ScannedModules {
   private void scan() throws BuildException {
     if (scannedModules < modules.size()) {
       scannedModules = modules.size();
-      result = scanOf(modules);
+      result = scanOf(modules, null);
       result.text().lines().forEach(log::info);
     }
   }
@@ -101,21 +102,23 @@ final class ScannedModules {
   }
 
   /** Scans the modules of a deep search, which prints the result itself. */
-  synchronized BuildScan scanQuietly() throws BuildException {
+  synchronized BuildScan scanQuietly(DeepBuild deep) throws BuildException {
     if (forDeep.isEmpty()) {
       throw new BuildException("every module is skipped");
     }
-    return scanOf(forDeep);
+    return scanOf(forDeep, deep);
   }
 
-  private BuildScan scanOf(Map<MavenProject, BuildOptions> chosen) throws BuildException {
+  private BuildScan scanOf(Map<MavenProject, BuildOptions> chosen, @Nullable DeepBuild deep)
+      throws BuildException {
     return new BuildScan(
         chosen.keySet().stream()
             .filter(Modules::hasMainCode)
             .map(module -> Path.of(module.getBuild().getOutputDirectory()))
             .toList(),
         chosen.keySet().stream().map(dependencies).flatMap(List::stream).distinct().toList(),
-        List.copyOf(chosen.values()));
+        List.copyOf(chosen.values()),
+        deep);
   }
 
   synchronized @Nullable BuildScan result() {

@@ -3,7 +3,7 @@ package dev.redflag.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Values in straight single or double quotes. There are no escapes within quotes. */
+/** Values in straight single or double quotes. Those that users type have no escapes. */
 public final class Quotes {
   /** The cause to report if {@link #hasTypographic} is true of a name. */
   public static final String TYPOGRAPHIC =
@@ -18,6 +18,12 @@ public final class Quotes {
   public static int closing(String text, int index) {
     char c = index < text.length() ? text.charAt(index) : ' ';
     return c == '"' || c == '\'' ? text.indexOf(c, index + 1) : -1;
+  }
+
+  /** Returns a word as one argument in an argument file of {@code java} or {@code javac}. */
+  public static String forArgumentFile(String word) {
+    String escaped = word.replace("\\", "\\\\").replace("\"", "\\\"");
+    return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
   }
 
   /** Removes the quotes if one pair encloses the whole text. */

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One scan of the main classes of all modules of a build. */
 public final class BuildScan {
@@ -26,12 +27,17 @@ public final class BuildScan {
    * Scans class directories. The options of every module apply to all classes.
    *
    * @param classPath the dependencies, whose annotations are read
+   * @param deep the search that this scan is a step of, if any
    */
-  public BuildScan(List<Path> directories, List<Path> classPath, List<BuildOptions> modules)
+  public BuildScan(
+      List<Path> directories,
+      List<Path> classPath,
+      List<BuildOptions> modules,
+      @Nullable DeepBuild deep)
       throws BuildException {
     this.modules = List.copyOf(modules);
     boolean includesAll = modules.stream().anyMatch(module -> module.includes().isEmpty());
-    try (Diff diff = modules.get(0).diff()) {
+    try (Diff own = deep == null ? modules.get(0).diff() : null) {
       ScanRequest request =
           new ScanRequest(
               directories,
@@ -39,7 +45,7 @@ public final class BuildScan {
               patterns(modules, BuildOptions::threadSafe),
               includesAll ? "" : patterns(modules, BuildOptions::includes),
               patterns(modules, BuildOptions::excludes),
-              diff);
+              deep == null ? own : deep.diff);
       Run scanned = StaticScan.run(request, modules.get(0).suppressions(), Version.text());
       for (BuildOptions module : modules) {
         scanned = module.suppressions().applyTo(scanned);

@@ -28,7 +28,7 @@ public final class DeepBuild {
   }
 
   private final DeepRun run;
-  private final @Nullable Diff diff;
+  final @Nullable Diff diff;
   private final List<TestSuite> suites = new CopyOnWriteArrayList<>();
   private volatile @Nullable BuildScan scan;
 

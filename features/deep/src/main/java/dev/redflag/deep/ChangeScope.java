@@ -1,5 +1,6 @@
 package dev.redflag.deep;
 
+import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.finding.Frames;
@@ -16,6 +17,7 @@ import dev.redflag.repeat.record.TestPlan;
 import dev.redflag.text.FirstNames;
 import dev.redflag.text.Plural;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,10 +67,19 @@ final class ChangeScope {
   }
 
   /** Returns the tests of an ordinary run that have changed, or that reach changed main code. */
-  synchronized Set<String> addTests(List<TestLog.Line> lines, Collection<RecordedJvm> jvms)
+  synchronized Set<String> addTests(
+      List<TestLog.Line> lines, Collection<RecordedJvm> jvms, BuildLayout layout)
       throws IOException {
-    List<Path> classPath =
-        Stream.concat(jvms.stream().flatMap(jvm -> jvm.classPath().stream()), compilePath.stream())
+    List<Path> ofRun = jvms.stream().flatMap(jvm -> jvm.classPath().stream()).toList();
+    List<Path> classPath = Stream.concat(ofRun.stream(), compilePath.stream()).toList();
+    List<Path> testCode = pathsIn(lines, TestLog.Kind.TEST_CODE);
+    // No test loads a class that has only constants, or a directory that has only resources.
+    List<Path> mainCode =
+        Stream.concat(
+                pathsIn(lines, TestLog.Kind.CODE).stream(),
+                ofRun.stream()
+                    .filter(entry -> !testCode.contains(entry) && isMainCode(entry, layout)))
+            .distinct()
             .toList();
     Path jdk =
         Path.of(
@@ -77,11 +88,9 @@ final class ChangeScope {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(System.getProperty("java.home")));
-    base = base.plus(changes.baseOf(pathsIn(lines, TestLog.Kind.CODE), classPath, jdk));
+    base = base.plus(changes.baseOf(mainCode, classPath, jdk));
     ofMain = ofMain.plus(base.change());
-    ofTests =
-        ofTests.plus(
-            changes.baseOf(pathsIn(lines, TestLog.Kind.TEST_CODE), classPath, jdk).change());
+    ofTests = ofTests.plus(changes.baseOf(testCode, classPath, jdk).change());
     Map<Integer, List<String>> byMark =
         ofMain.reach().stream().collect(Collectors.groupingBy(MethodMarks::of));
     Set<String> tests = new HashSet<>();
@@ -101,7 +110,9 @@ final class ChangeScope {
     return tests;
   }
 
-  /** Returns by changed class that the base has too the marks of its part of the change. */
+  /**
+   * Returns the changed classes that the base has too, each with the marks of its changed methods.
+   */
   synchronized Map<String, List<Integer>> editedClasses() {
     Map<String, List<Integer>> classes = new TreeMap<>();
     for (String method : ofMain.reach()) {
@@ -111,6 +122,14 @@ final class ChangeScope {
       }
     }
     return classes;
+  }
+
+  private static boolean isMainCode(Path entry, BuildLayout layout) {
+    List<BuildLayout.Output> outputs =
+        layout.outputs().stream().filter(output -> entry.startsWith(output.path())).toList();
+    return outputs.isEmpty()
+        ? Files.isDirectory(entry)
+        : (Files.exists(entry) && outputs.stream().noneMatch(BuildLayout.Output::test));
   }
 
   private static List<Path> pathsIn(List<TestLog.Line> lines, TestLog.Kind kind) {

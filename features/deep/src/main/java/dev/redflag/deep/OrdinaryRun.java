@@ -128,10 +128,11 @@ final class OrdinaryRun {
     this.omissions = omissions;
     this.passes = lines.stream().filter(line -> line.kind() == TestLog.Kind.PASSED).count();
     addClasses(lines);
-    this.ofChange = scope == null ? null : scope.addTests(lines, jvms.values());
+    BuildLayout layout = BuildLayout.read(suite.directory());
+    this.ofChange = scope == null ? null : scope.addTests(lines, jvms.values(), layout);
     holders.putAll(scope == null ? Map.of() : scope.editedClasses());
     for (RecordedJvm jvm : jvms.values()) {
-      omissions.consent.follow(options, BuildLayout.read(suite.directory()), jvm.properties());
+      omissions.consent.follow(options, layout, jvm.properties());
     }
     leaveOutExcluded();
     lines.forEach(this::leaveOutAfter);

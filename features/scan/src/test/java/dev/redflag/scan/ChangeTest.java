@@ -236,6 +236,24 @@ class ChangeTest {
   }
 
   @Test
+  void aChangedConstantChangesAModuleThatIsNamedBeforeItsOwn(@TempDir Path other) throws Exception {
+    write("sql/Sql.java", "package sql; public class Sql { public static final int LIMIT = 1; }");
+    write(CART, SOURCE.replace("return 7;", "return sql.Sql.LIMIT;"));
+    commitAsBase();
+    write("sql/Sql.java", "package sql; public class Sql { public static final int LIMIT = 2; }");
+
+    try (Diff diff = compileAndDiff()) {
+      Files.move(classes.resolve("sql"), other.resolve("sql"));
+      assertThat(
+              diff.baseOf(
+                      List.of(classes, other), List.of(), Path.of(System.getProperty("java.home")))
+                  .change()
+                  .reach())
+          .containsOnly("shop.Cart$Line.total");
+    }
+  }
+
+  @Test
   void theBaseCompilesWithAClassThatTheChangeDeletes() throws Exception {
     write(
         "a module/src/shop/Old.java", "package shop; class Old { static int one() { return 1; } }");

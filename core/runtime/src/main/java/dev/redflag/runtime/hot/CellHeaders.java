@@ -138,12 +138,9 @@ final class CellHeaders {
       return false;
     }
     synchronized (probe) {
-      if (System.identityHashCode(probe) != hash(number)) {
-        return false;
-      }
+      // Asking for the hash here could inflate the monitor, which would hide the header.
+      Memory.U.fullFence();
     }
-    long header = load(probe);
-    // Asking for the hash under the lock may have inflated the monitor.
-    return !isUnlocked(header) || number(header) == number;
+    return System.identityHashCode(probe) == hash(number) && number(load(probe)) == number;
   }
 }

@@ -13,6 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Logs the directories and jars from which a JVM loads the project's classes. */
 record CodeRoots(ClassRoles roles, TestLog log) implements ClassFileTransformer {
+  /** Returns false for a class of the JDK or of the agent. */
+  static boolean mayBeOfProject(String name, Module module, @Nullable ClassLoader loader) {
+    return loader != null
+        && !(loader instanceof AgentLoader)
+        && !CodeOrigin.isJdk(name, module, loader);
+  }
+
   @Override
   public byte @Nullable [] transform(
       Module module,
@@ -21,10 +28,7 @@ record CodeRoots(ClassRoles roles, TestLog log) implements ClassFileTransformer 
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] bytes) {
-    if (loader == null
-        || name == null
-        || loader instanceof AgentLoader
-        || CodeOrigin.isJdk(name, module, loader)) {
+    if (name == null || !mayBeOfProject(name, module, loader)) {
       return null;
     }
     ThreadState t = Threads.current();

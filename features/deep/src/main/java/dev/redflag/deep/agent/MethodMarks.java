@@ -1,8 +1,6 @@
 package dev.redflag.deep.agent;
 
-import dev.redflag.agent.boot.AgentLoader;
 import dev.redflag.agent.context.ClassRoles;
-import dev.redflag.instrument.classfile.CodeOrigin;
 import dev.redflag.instrument.classfile.ConstantPools;
 import dev.redflag.instrument.tests.TestFrameworkWeaver;
 import dev.redflag.repeat.record.TestLog;
@@ -70,10 +68,7 @@ public final class MethodMarks implements ClassFileTransformer {
       @Nullable Class<?> redefined,
       @Nullable ProtectionDomain domain,
       byte[] bytes) {
-    if (loader == null
-        || name == null
-        || loader instanceof AgentLoader
-        || CodeOrigin.isJdk(name, module, loader)) {
+    if (name == null || !CodeRoots.mayBeOfProject(name, module, loader)) {
       return null;
     }
     ThreadState t = Threads.current();

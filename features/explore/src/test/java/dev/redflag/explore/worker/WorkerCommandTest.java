@@ -3,6 +3,7 @@ package dev.redflag.explore.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.redflag.repeat.launch.JvmArguments;
+import dev.redflag.text.Quotes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +38,7 @@ class WorkerCommandTest {
 
   @Test
   void aWordSurvivesAnArgumentFile() {
-    assertThat(JvmArguments.quoted("-Da=C:\\my \"x\"\n"))
+    assertThat(Quotes.forArgumentFile("-Da=C:\\my \"x\"\n"))
         .isEqualTo("\"-Da=C:\\\\my \\\"x\\\"\\n\"");
   }
 }

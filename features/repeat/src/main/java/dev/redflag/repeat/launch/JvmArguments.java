@@ -73,10 +73,4 @@ public final class JvmArguments {
     entries.addFirst(ofJvm.isEmpty() ? "." : ofJvm);
     return String.join(File.pathSeparator, entries);
   }
-
-  /** Quotes a word for an argument file. */
-  public static String quoted(String word) {
-    String escaped = word.replace("\\", "\\\\").replace("\"", "\\\"");
-    return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
-  }
 }

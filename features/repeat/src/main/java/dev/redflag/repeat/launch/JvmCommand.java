@@ -1,6 +1,7 @@
 package dev.redflag.repeat.launch;
 
 import dev.redflag.agent.options.AgentFlag;
+import dev.redflag.text.Quotes;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ public record JvmCommand(String java, String agent, List<String> options) {
     for (int i = 0; i < words.size(); i++) {
       boolean isClassPath = classPath >= 0 && (i == classPath || i == classPath + 1);
       if (isClassPath || (i < options.size() && isStored.test(words.get(i)))) {
-        stored.append(JvmArguments.quoted(words.get(i))).append('\n');
+        stored.append(Quotes.forArgumentFile(words.get(i))).append('\n');
       } else {
         command.add(words.get(i));
       }

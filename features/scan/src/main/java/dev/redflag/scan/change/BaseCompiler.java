@@ -1,6 +1,7 @@
 package dev.redflag.scan.change;
 
 import dev.redflag.scan.code.ClassInputs;
+import dev.redflag.text.Quotes;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -104,9 +105,7 @@ record BaseCompiler(Edits edits, Path directory, List<Path> classPath, Path jdk)
     Path file =
         Files.write(
             directory.resolve("arguments"),
-            arguments.stream()
-                .map(word -> '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
-                .toList(),
+            arguments.stream().map(Quotes::forArgumentFile).toList(),
             Charset.defaultCharset());
     Path log = directory.resolve("javac.log");
     ProcessBuilder builder =

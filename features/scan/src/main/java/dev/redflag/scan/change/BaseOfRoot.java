@@ -38,7 +38,10 @@ final class BaseOfRoot {
   /** The files of the classes that may differ. */
   private final Set<Edits.Edit> own = new LinkedHashSet<>();
 
-  /** The names of the changed constants so far, also those of other modules. */
+  /**
+   * The names of the changed constants so far, also those of other modules. This object adds its
+   * own.
+   */
   private final Set<String> constants;
 
   BaseOfRoot(Edits edits, Path root, BaseCompiler compiler, Set<String> constants) {
@@ -56,15 +59,17 @@ final class BaseOfRoot {
       }
     }
     edits.sources.stream().filter(this::isOwn).forEach(own::add);
+    addUsersOfConstants();
     Map<String, byte[]> base;
     try {
-      base = compileWithUsersOfConstants();
+      base = compile();
     } catch (BaseCompiler.Obstacle e) {
       return new BaseCode(ChangedMembers.of(Map.of(), ownClasses()), Map.of(), e.getMessage());
     }
+    Map<String, ClassNode> before = parsed(base);
     Map<String, ClassNode> after = ownClasses();
-    return new BaseCode(
-        ChangedMembers.of(parsed(base), after), copyWith(base, after.keySet()), null);
+    constants.addAll(changedConstants(before));
+    return new BaseCode(ChangedMembers.of(before, after), copyWith(base, after.keySet()), null);
   }
 
   private boolean isOwn(Edits.Edit edit) {
@@ -91,21 +96,6 @@ final class BaseOfRoot {
             Stream.ofNullable(ChangedMembers.parse(bytes, ClassReader.SKIP_FRAMES))
                 .forEach(node -> nodes.put(name, node)));
     return nodes;
-  }
-
-  /** The compiler copies a constant into each class that uses it, so those differ too. */
-  private Map<String, byte[]> compileWithUsersOfConstants()
-      throws IOException, BaseCompiler.Obstacle {
-    addUsersOfConstants();
-    while (true) {
-      Map<String, byte[]> base = compile();
-      int known = own.size();
-      constants.addAll(changedConstants(parsed(base)));
-      addUsersOfConstants();
-      if (own.size() == known) {
-        return base;
-      }
-    }
   }
 
   private void addUsersOfConstants() throws IOException {
@@ -208,6 +198,7 @@ final class BaseOfRoot {
       Path file = copy.resolve(resource.name());
       // Another module may have a resource of the same name.
       if (resource.after() == null && resource.before() != null && !Files.exists(file)) {
+        differs = true;
         write(file, resource.before());
       } else if (Files.isRegularFile(file)
           && Arrays.equals(Files.readAllBytes(file), resource.after())) {

@@ -25,7 +25,7 @@ public final class Diff implements AutoCloseable {
   /** Guarded by this object. */
   private final Map<Path, BaseCode> compared = new HashMap<>();
 
-  /** Guarded by this object. A build names a module after those on which it depends. */
+  /** The names of the changed constants that are known so far. Guarded by this object. */
   private final Set<String> constants = new HashSet<>();
 
   private Diff(String revision, Path scratch, Edits edits) {
@@ -59,19 +59,30 @@ public final class Diff implements AutoCloseable {
       throws IOException {
     List<Path> all = Stream.concat(code.stream(), classPath.stream()).distinct().toList();
     BaseCode base = BaseCode.UNCHANGED;
-    for (Path root : code) {
-      BaseCode known = compared.get(root);
-      if (known == null) {
-        Path directory = Files.createTempDirectory(scratch, "code");
-        known =
-            new BaseOfRoot(edits, root, new BaseCompiler(edits, directory, all, jdk), constants)
-                .find();
-        compared.put(root, known);
+    // The compiler copies a constant into each class that uses it, in any module.
+    for (int count = -1; count < constants.size(); ) {
+      count = constants.size();
+      base = BaseCode.UNCHANGED;
+      for (Path root : code) {
+        base = base.plus(baseOfRoot(root, all, jdk));
       }
-      base = base.plus(known);
+      if (count < constants.size()) {
+        compared.clear();
+      }
     }
     return new BaseCode(
         ChangedMembers.withUsers(base.change(), code), base.copies(), base.obstacle());
+  }
+
+  private BaseCode baseOfRoot(Path root, List<Path> classPath, Path jdk) throws IOException {
+    BaseCode known = compared.get(root);
+    if (known == null) {
+      BaseCompiler compiler =
+          new BaseCompiler(edits, Files.createTempDirectory(scratch, "code"), classPath, jdk);
+      known = new BaseOfRoot(edits, root, compiler, constants).find();
+      compared.put(root, known);
+    }
+    return known;
   }
 
   @Override
