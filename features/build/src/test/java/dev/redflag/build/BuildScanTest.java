@@ -41,7 +41,7 @@ class BuildScanTest {
   }
 
   private static BuildScan scan(BuildOptions... modules) throws BuildException {
-    return new BuildScan(List.of(classes), List.of(), List.of(modules));
+    return new BuildScan(List.of(classes), List.of(), List.of(modules), null);
   }
 
   private static List<String> variables(BuildScan scan) {
@@ -75,7 +75,10 @@ class BuildScanTest {
     acceptCandidates();
     BuildScan partial =
         new BuildScan(
-            List.of(classes, project.resolve("uncompiled")), List.of(), List.of(options(GATE)));
+            List.of(classes, project.resolve("uncompiled")),
+            List.of(),
+            List.of(options(GATE)),
+            null);
 
     assertThatCode(scan(options(GATE))::check).doesNotThrowAnyException();
     assertThatThrownBy(partial::check).hasMessageContainingAll("uncompiled", "compile the classes");

@@ -33,7 +33,7 @@ enum Caller {
       "net.sf.ehcache.util.UpdateChecker",
       "org.quartz.utils.UpdateChecker"),
 
-  /** It attaches an agent, identifies the system, unpacks its library or manages its containers. */
+  /** It attaches an agent, identifies the system or unpacks its library. */
   HELPER(
       "net.bytebuddy.agent.",
       "com.sun.jna.Native",
@@ -41,8 +41,10 @@ enum Caller {
       "org.sqlite.SQLiteJDBCLoader",
       "org.rocksdb.util.Environment",
       "org.xerial.snappy.OSInfo",
-      "net.jpountz.util.Native",
-      "org.testcontainers."),
+      "net.jpountz.util.Native"),
+
+  /** It manages containers through Docker. The files that it writes are the test's. */
+  CONTAINERS("org.testcontainers."),
 
   /** It connects the ordinary run to its build tool or IDE. A repetition has neither. */
   RUNNER(
@@ -87,6 +89,6 @@ enum Caller {
       }
     }
     // Testcontainers has threads that only call its Docker client.
-    return (isInDocker && stack.stream().anyMatch(HELPER.classes::match)) ? HELPER : OTHER;
+    return (isInDocker && stack.stream().anyMatch(CONTAINERS.classes::match)) ? CONTAINERS : OTHER;
   }
 }

@@ -88,6 +88,7 @@ final class Calls {
           rule.servers().tryAddContainer(Objects.requireNonNull(receiver))
               ? Ruling.ALLOW
               : rule.ofReusedContainer();
+      case MOUNTS -> ofMounts(Containers.writableMounts(Objects.requireNonNull(receiver)));
       case PROCESS ->
           receiver instanceof ProcessBuilder builder
               ? rule.ofStart(builder)
@@ -179,6 +180,19 @@ final class Calls {
     Ruling ruling =
         ofFiles(names.stream().flatMap(name -> FileChange.ofDatabase(name).stream()).toList());
     return ruling.action() == Action.DIVERT ? Ruling.FAIL : ruling;
+  }
+
+  /** A named volume outlives the build, as a reused container does. */
+  private Ruling ofMounts(List<String> sources) throws IOException {
+    List<FileChange> changes = new ArrayList<>();
+    for (String source : sources) {
+      if (new File(source).isAbsolute()) {
+        changes.add(new FileChange(FileChange.Kind.WRITE, FileChange.real(Path.of(source)), true));
+      } else if (rule.ofReusedContainer().effect() != null) {
+        return rule.ofReusedContainer();
+      }
+    }
+    return ofFiles(changes);
   }
 
   /** A node keeps a change in memory for some time, so its file is judged at once. */

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *       directory, or where the ordinary run has both created and removed such a file. Anywhere
  *       else, another process may act on each new file.
  *   <li><b>A server of this JVM is allowed,</b> because this rule also judges what it does. So is a
- *       container that this JVM has created for its own lifetime. A server in another process may
- *       hold the user's data, even if the build has started it.
+ *       container that this JVM has created for its own lifetime. Each of its writable mounts
+ *       counts as a change of those files. A server in another process may hold the user's data,
+ *       even if the build has started it.
  *   <li><b>A connection to a port on which nothing listens fails,</b> as it would anyway. It is not
  *       attempted, because a firewall may forward that port.
  *   <li><b>A signal to a process that this JVM has started is allowed.</b>
@@ -71,7 +72,10 @@ record Rule(TwinOptions consent, BuildFiles files, Servers servers) {
     } else if (files.isNewTemporary(change.path())) {
       return Ruling.UNDO; // 4
     }
-    return ofCaller(new Effect(Effect.Kind.FILE, files.nameForConsent(change.path()).toString()));
+    Effect effect = new Effect(Effect.Kind.FILE, files.nameForConsent(change.path()).toString());
+    return Caller.ofCurrentThread() == Caller.CONTAINERS
+        ? new Ruling(Action.REFUSE, effect)
+        : ofCaller(effect);
   }
 
   /** Judges a connection or a datagram, given {@code tcp} or {@code udp}. */
@@ -142,7 +146,8 @@ record Rule(TwinOptions consent, BuildFiles files, Servers servers) {
       return new Ruling(Action.DIVERT, null); // 9
     } else if (caller == Caller.USAGE_REPORT) {
       return Ruling.FAIL; // 9
-    } else if (caller == Caller.HELPER && effect.kind() != Effect.Kind.HOST) {
+    } else if ((caller == Caller.HELPER || caller == Caller.CONTAINERS)
+        && effect.kind() != Effect.Kind.HOST) {
       return Ruling.ALLOW; // 9
     }
     return new Ruling(Action.REFUSE, effect); // 10

@@ -61,27 +61,13 @@ final class Servers {
     boundFiles.add(file);
   }
 
-  /**
-   * Notes the ports of a container of Testcontainers, and returns false if it is kept for later
-   * builds. Testcontainers gives only such a container a hash.
-   */
+  /** Notes the ports of a container, and returns false if it is kept for later builds. */
   boolean tryAddContainer(Object container) {
-    Object info = Reflective.call(container, "getContainerInfo");
-    if (info == null) {
-      return true; // It has not started.
-    } else if (Reflective.call(Reflective.get(info, "getConfig"), "getLabels")
-            instanceof Map<?, ?> labels
-        && labels.containsKey("org.testcontainers.hash")) {
+    if (Containers.isReused(container)) {
       return false;
     }
-    Object ports = Reflective.get(Reflective.get(info, "getNetworkSettings"), "getPorts");
-    for (Object bindings : ((Map<?, ?>) Reflective.get(ports, "getBindings")).values()) {
-      for (Object binding : bindings == null ? new Object[0] : (Object[]) bindings) {
-        containers.put(
-            String.valueOf(Reflective.call(binding, "getHostPortSpec")),
-            new WeakReference<>(container));
-      }
-    }
+    Containers.portsOf(container)
+        .forEach(port -> containers.put(port, new WeakReference<>(container)));
     return true;
   }
 

@@ -80,6 +80,10 @@ public final class EffectPatches implements ClassFileTransformer {
           at(Event.LISTEN, NETTY + "unix/Socket", "listen("),
           at(Event.BIND, NETTY + "unix/Socket", "bind("),
           at(Event.CONTAINER, "org/testcontainers/containers/ContainerState", "getMappedPort("),
+          at(
+              Event.MOUNTS,
+              "org/testcontainers/shaded/com/github/dockerjava/core/command/CreateContainerCmdImpl",
+              "exec("),
           at(Event.DATABASE, "org/sqlite/core/DB", "open("),
           at(Event.DATABASE, "org/sqlite/core/NativeDB", "backup("),
           at(Event.SQL, "org/sqlite/core/NativeDB", "prepare(", "_exec("),

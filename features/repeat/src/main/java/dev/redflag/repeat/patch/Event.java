@@ -24,6 +24,8 @@ public enum Event {
   BIND,
   /** Asks the receiver, a container of Testcontainers, for one of its ports. */
   CONTAINER,
+  /** Creates a container, as the receiver describes it. The container may write to its mounts. */
+  MOUNTS,
   /** Starts or signals the receiver's process. */
   PROCESS,
   /** Loads a native library, on behalf of the first class if the call has one. */
