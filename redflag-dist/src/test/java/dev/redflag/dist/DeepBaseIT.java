@@ -192,6 +192,7 @@ class DeepBaseIT {
         .containsSubsequence(
             "The change has 1 new entry, and the ordinary run has 1 older one. No two threads shared 1 changed class: com.acme.Labels.",
             "1. Likely candidate: com.acme.Labels.MADE",
-            "2. Proved race (older): com.acme.Tickets.last");
+            "2. Proved race: com.acme.Tickets.last",
+            "Older than this change");
   }
 }

@@ -218,6 +218,9 @@ record Answer(
     String shown =
         sentence.length() <= MAX_SENTENCE ? sentence : sentence.substring(0, MAX_SENTENCE) + "..";
     List<String> sentences = new ArrayList<>(List.of(capitalized(shown) + "."));
+    if (isOlder(result)) {
+      sentences.add(0, "Older than this change: the base has it too.");
+    }
     if (result.isDeadlock()) {
       sentences.add(
           "The locks are taken in " + String.join(", ", Entries.lockingMethodsOf(result)) + ".");
@@ -243,7 +246,7 @@ record Answer(
     }
     return new Digest.Entry(
         result.id(),
-        Entries.strengthOf(result).label + (isOlder(result) ? " (older)" : ""),
+        Entries.strengthOf(result).label,
         subjectOf(result),
         locationOf(result),
         sentences,

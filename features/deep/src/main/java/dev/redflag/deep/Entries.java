@@ -124,8 +124,7 @@ final class Entries {
   /** Returns names for the cause of a result. Two results that have one in common are one bug. */
   private static List<String> causesOf(Result result, Run run) {
     return result.match(
-        finding ->
-            List.of("variable " + RaceGroup.subject(finding), "problem " + Problem.of(finding)),
+        Entries::causesOfFinding,
         failure -> causesOfFailure(failure, run),
         rows ->
             List.of(
@@ -136,6 +135,21 @@ final class Entries {
                         rows.steps().get(0).sql().replaceAll(LITERALS, ""),
                         sitesOf(rows))),
         candidate -> List.of("variable " + candidate.variable()));
+  }
+
+  /** All races on what one constructor writes come from one unsafe publication. */
+  private static List<String> causesOfFinding(Finding finding) {
+    Stream<String> constructors =
+        finding.lanes().stream()
+            .map(lane -> Frames.method(lane.location()))
+            .filter(
+                method ->
+                    finding.kind() == Finding.Kind.FIELD
+                        && method.equals(finding.variable().replaceFirst("[^.]*$", "<init>")));
+    return Stream.concat(
+            Stream.of("variable " + RaceGroup.subject(finding), "problem " + Problem.of(finding)),
+            constructors.map(method -> "constructor " + method))
+        .toList();
   }
 
   private static List<String> causesOfFailure(Failure failure, Run run) {

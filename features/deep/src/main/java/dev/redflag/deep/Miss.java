@@ -12,6 +12,9 @@ enum Miss {
   UNFINISHED(
       "they did not finish as twins",
       "Races until then count. Look for a concurrency bug, or give each run of a test its own data."),
+  ON_SHARED_MOCK(
+      "they failed on a mock that both twins had used",
+      "Races until then count. Such a failure shows no bug."),
   NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
   FAILED_AFTER_REHEARSAL(
       "they failed after a rehearsal",
@@ -44,11 +47,11 @@ enum Miss {
 
   /** Returns true if the test has run its code, and then ended with an exception of its own. */
   boolean hasThrown() {
-    return this == UNFINISHED || this == FAILED_AFTER_REHEARSAL;
+    return this == UNFINISHED || this == ON_SHARED_MOCK || this == FAILED_AFTER_REHEARSAL;
   }
 
   boolean isOfTwins() {
-    return this == NOT_TWINNED || this == UNFINISHED;
+    return this == NOT_TWINNED || this == UNFINISHED || this == ON_SHARED_MOCK;
   }
 
   /** Returns true if the summary of a step alone counts such tests. */

@@ -443,9 +443,12 @@ final class Repeater {
   /** Returns the sentences that name the tests that a step has not finished. */
   synchronized List<Gap> omissions(Function<Set<String>, String> names) {
     String advice = hasEnded ? unlessHung("Try a larger total, or select fewer tests.") : null;
+    boolean hasRehearsedAll =
+        ledgerOf(DeepStep.REHEARSALS).hasChecked()
+            && agenda.fresh(DeepStep.REHEARSALS, task -> true).isEmpty();
     return ledgers.values().stream()
         .filter(ledger -> hasBegun)
-        .flatMap(ledger -> ledger.omissions(names, advice).stream())
+        .flatMap(ledger -> ledger.omissions(names, advice, hasRehearsedAll).stream())
         .toList();
   }
 }

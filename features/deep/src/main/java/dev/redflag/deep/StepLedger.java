@@ -216,8 +216,10 @@ final class StepLedger {
    *
    * @param advice the sentence for the tests that did not fit into the time; null unless that is
    *     over
+   * @param hasRehearsedAll whether rehearsals have reached every writing method
    */
-  List<Gap> omissions(Function<Set<String>, String> names, @Nullable String advice) {
+  List<Gap> omissions(
+      Function<Set<String>, String> names, @Nullable String advice, boolean hasRehearsedAll) {
     record Omission(Miss miss, Reason detail) {}
     Map<Omission, Set<String>> byReason = new LinkedHashMap<>();
     missed.forEach(
@@ -258,7 +260,13 @@ final class StepLedger {
     }
     Set<String> waiting = new TreeSet<>(planned);
     waiting.removeIf(test -> finished.contains(test) || missed.containsKey(test));
-    if (!waiting.isEmpty()) {
+    if (!waiting.isEmpty() && hasRehearsedAll && step == DeepStep.REHEARSALS) {
+      gaps.add(
+          new Gap(
+              0,
+              "rehearsals had no time for %s, which would call the same writing methods again: %s."
+                  .formatted(Plural.of(waiting.size(), "further test"), names.apply(waiting))));
+    } else if (!waiting.isEmpty()) {
       gaps.add(
           new Gap(
               waiting.size(),

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * counts for all its tests, and a method with several invocations needs only one that finishes.
  */
 final class TestOutcomes {
+  /** The line of an unfinished test names the class of its exception. */
+  private static final String MOCKITO_ERRORS = "org.mockito.exceptions.";
+
   private final Set<String> planned;
   private final List<TestLog.Line> lines;
   private final Set<String> passed;
@@ -33,7 +36,7 @@ final class TestOutcomes {
     this.lines = lines;
     this.passed = testsWith(Kind.PASSED);
     for (TestLog.Line line : lines) {
-      Miss miss = missOf(line.kind());
+      Miss miss = missOf(line);
       // A test with the annotation @Twins logs its twins in every step.
       if (miss != null && (step.runsTwins() || !miss.isOfTwins())) {
         Collection<String> concerned =
@@ -57,12 +60,13 @@ final class TestOutcomes {
     }
   }
 
-  private static @Nullable Miss missOf(Kind kind) {
-    return switch (kind) {
+  private static @Nullable Miss missOf(TestLog.Line line) {
+    return switch (line.kind()) {
       case SERVER, HOST, PROCESS, FILE, NATIVE -> Miss.REFUSED;
       case STOPPED -> Miss.HUNG;
       case NOT_TWINNED -> Miss.NOT_TWINNED;
-      case UNFINISHED -> Miss.UNFINISHED;
+      case UNFINISHED ->
+          line.value().contains(MOCKITO_ERRORS) ? Miss.ON_SHARED_MOCK : Miss.UNFINISHED;
       case FAILED_AFTER_REHEARSAL -> Miss.FAILED_AFTER_REHEARSAL;
       case FAILED, ABORTED -> Miss.FAILED;
       default -> null;

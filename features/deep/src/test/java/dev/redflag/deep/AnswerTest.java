@@ -319,6 +319,17 @@ class AnswerTest {
   }
 
   @Test
+  void theFieldsOfOneConstructorAreOneEntry() {
+    Run run =
+        runWith(
+            finding(Finding.Kind.FIELD, "Cart.total", null, "Cart.<init>", "Cart.total"),
+            finding(Finding.Kind.FIELD, "Cart.items", null, "Cart.<init>", "Cart.items"),
+            finding(Finding.Kind.FIELD, "Shop.carts", null, "Cart.<init>", "Shop.count"));
+
+    assertThat(Entries.of(run, FailurePolicy.ALL)).hasSize(2);
+  }
+
+  @Test
   void anEntryWithoutASafeCommandPrintsNone() {
     assertThat(
             new Answer(runWith(raceOn("Cart.total")), FailurePolicy.ALL, result -> "")

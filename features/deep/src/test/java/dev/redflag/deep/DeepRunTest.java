@@ -581,6 +581,21 @@ class DeepRunTest {
   }
 
   @Test
+  void aFailureOnASharedMockIsNoSignOfABug() throws Exception {
+    Stream.of("A#fine", "A#verifies").forEach(test -> passed(test, 0));
+    outcome =
+        Map.of(
+                "A#fine", "PASSED\tA#fine\t",
+                "A#verifies",
+                    "UNFINISHED\tA#verifies\torg.mockito.exceptions.verification.TooManyActualInvocations\nABORTED\tA#verifies\t")
+            ::get;
+    execute(Map.of());
+    assertThat(answer)
+        .contains("it failed on a mock that both twins had used: A#verifies.")
+        .doesNotContain("Look for a concurrency bug");
+  }
+
+  @Test
   void theCountsOfTwinsAreOfMethodsAndAddUp() throws Exception {
     Stream.of("A#fine", "A#mocks", "A#slow").forEach(test -> passed(test, 0));
     outcome =
