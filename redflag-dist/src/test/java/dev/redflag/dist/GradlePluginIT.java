@@ -265,7 +265,9 @@ class GradlePluginIT {
     assertThat(
             run(sample, "redflagBaseline", "--configuration-cache", "-Predflag.stableRuns=2")
                 .passed())
-        .contains("the baseline is stable after 4 runs", "in 3 JVMs");
+        .contains(
+            "the baseline is stable after 4 runs",
+            "(2 of 2 in a row); reruns finished 2 of 2 tests");
     assertThat(sample.read("redflag-baseline.txt")).contains("Field com.acme.Counter.count\n");
     assertThat(run(sample, "redflagCheck", "redflagReport").passed())
         .contains("Redflag: 0 findings in");
