@@ -249,7 +249,7 @@ record Answer(
         Entries.strengthOf(result).label,
         subjectOf(result),
         locationOf(result),
-        sentences,
+        sentences.stream().distinct().toList(),
         command);
   }
 

@@ -26,9 +26,18 @@ final class BaseRuns {
       Pattern.compile(
           "(NoSuchMethod|NoSuchField|NoClassDefFound|AbstractMethod|IllegalAccess|IncompatibleClassChange|Verify)Error");
 
-  /** A result, with the step and the tests that have shown it. */
+  /**
+   * A result, with the step and the tests that have shown it.
+   *
+   * @param others the tests that must run with those, because the result may depend on their state
+   */
   record Sighting(
-      Result result, DeepStep step, OrdinaryRun origin, List<String> tests, boolean isInPlace) {}
+      Result result,
+      DeepStep step,
+      OrdinaryRun origin,
+      List<String> tests,
+      Set<String> others,
+      boolean isInPlace) {}
 
   /**
    * What the base has shown under the conditions of a sighting.
@@ -98,7 +107,8 @@ final class BaseRuns {
   private static List<ClassTask> tasksOf(Jvm jvm, List<Sighting> sightings) {
     Map<TestClass, Set<String>> byClass = new LinkedHashMap<>();
     for (Sighting sighting : sightings) {
-      for (String test : sighting.tests) {
+      for (String test :
+          Stream.concat(sighting.tests.stream(), sighting.others.stream()).toList()) {
         TestClass type = sighting.origin.classOf(test);
         if (type != null && type.launch.equals(jvm.launch)) {
           byClass.computeIfAbsent(type, key -> new TreeSet<>()).add(test);

@@ -1,11 +1,13 @@
 package dev.redflag.deep;
 
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.scan.Change;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +28,19 @@ final class Comparison {
     /** Its tests have passed on the base without it. */
     ABSENT_FROM_BASE,
 
+    /** The base lacks it, but has other races in the same test, and the change is nowhere near. */
+    UNCLEAR,
+
     /** Its tests could not run on the base. */
     UNKNOWN
   }
 
+  private static final String UNCLEAR =
+      "Its test has other races on the base too, and no changed code is on its stack traces, so it may be older than this change.";
+
   private final Map<String, Age> ages = new HashMap<>();
 
-  /** By id, the findings on guessed sharing as they stand after the comparison. */
+  /** By id, the findings whose weight or advice the comparison has changed. */
   private final Map<String, Finding> judged = new HashMap<>();
 
   private final Map<String, Change.LostGuard> causes = new HashMap<>();
@@ -50,6 +58,9 @@ final class Comparison {
     Result result = sighting.result();
     Age age = base == null ? Age.UNKNOWN : ageOf(sighting, base, change);
     ages.put(result.id(), age);
+    if (result instanceof Finding finding && age == Age.UNCLEAR) {
+      judged.put(finding.id(), finding.suspected(UNCLEAR));
+    }
     if (!(result instanceof Finding finding) || age != Age.ABSENT_FROM_BASE) {
       return;
     }
@@ -69,9 +80,7 @@ final class Comparison {
     Result result = sighting.result();
     boolean isGuess = sighting.step() == DeepStep.SHARING;
     for (Result old : base.results()) {
-      // The same variable may have an old race, and a new one in the changed code.
-      if (keyOf(old).equals(keyOf(result))
-          || (variableOf(old).equals(variableOf(result)) && (isGuess || !change.touches(result)))) {
+      if (isSame(old, result, change) || (isGuess && variableOf(old).equals(variableOf(result)))) {
         return isGuess ? Age.NEVER_SAFE : Age.OLDER;
       }
     }
@@ -80,7 +89,39 @@ final class Comparison {
         && sharesGuessedClass(result, base.results(), sighting.origin().holders.keySet())) {
       return Age.NEVER_SAFE;
     }
-    return base.isComplete() ? Age.ABSENT_FROM_BASE : Age.UNKNOWN;
+    if (!base.isComplete()) {
+      return Age.UNKNOWN;
+    }
+    // Which effects of an old race a run shows depends on its schedule.
+    boolean isInRacingTest =
+        base.results().stream()
+            .anyMatch(
+                old ->
+                    old instanceof Finding
+                        && !old.isInDependency()
+                        && !Collections.disjoint(old.tests(), result.tests()));
+    return (result instanceof Finding && !isGuess && isInRacingTest && !change.touches(result))
+        ? Age.UNCLEAR
+        : Age.ABSENT_FROM_BASE;
+  }
+
+  /**
+   * Returns true if two results have one cause. The same variable, or the same class, may have an
+   * old race and a new one in the changed code.
+   */
+  private static boolean isSame(Result old, Result result, Change change) {
+    if (keyOf(old).equals(keyOf(result))) {
+      return true;
+    } else if (variableOf(old).equals(variableOf(result))) {
+      return !change.touches(result);
+    }
+    return old instanceof Finding past
+        && result instanceof Finding finding
+        && past.kind() == Finding.Kind.FIELD
+        && finding.kind() == Finding.Kind.FIELD
+        && past.namesOf(NameKind.CLASS).equals(finding.namesOf(NameKind.CLASS))
+        && !change.classes().containsKey(finding.namesOf(NameKind.CLASS).get(0))
+        && !change.holds(finding);
   }
 
   /** Returns a name that stays if lines shift. */
@@ -120,6 +161,8 @@ final class Comparison {
   @Nullable String causeOf(Result result) {
     if (ages.get(result.id()) == Age.UNKNOWN) {
       return "Its test could not run on the base, so it counts as new.";
+    } else if (ages.get(result.id()) == Age.UNCLEAR) {
+      return UNCLEAR;
     }
     Change.LostGuard guard = causes.get(result.id());
     return guard == null

@@ -194,7 +194,7 @@ public final class DeepRun implements AutoCloseable {
         sightings.put(
             race.id(),
             new BaseRuns.Sighting(
-                race, DeepStep.RERUNS, suite, Discoveries.testsOf(race, suite), false));
+                race, DeepStep.RERUNS, suite, Discoveries.testsOf(race, suite), Set.of(), false));
       }
     }
     repeater

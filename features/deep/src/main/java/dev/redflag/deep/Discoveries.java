@@ -70,6 +70,10 @@ final class Discoveries {
   void add(Repetition repetition, RepetitionResult outcome) throws IOException {
     Run found = outcome.run();
     List<Path> outputs = repetition.changedOutputs();
+    Set<String> ranAsTwins =
+        repetition.testsOf(DeepStep.TWINS).keySet().stream()
+            .filter(outcome::hasCovered)
+            .collect(Collectors.toSet());
     outcome
         .leftOut()
         .forEach(
@@ -97,6 +101,7 @@ final class Discoveries {
                 step,
                 repetition.origin,
                 tests.isEmpty() ? List.copyOf(outcome.finished()) : tests,
+                step == DeepStep.TWINS ? ranAsTwins : Set.of(),
                 repetition.isInPlace),
             (first, next) -> first.step() == DeepStep.SHARING ? next : first);
       }

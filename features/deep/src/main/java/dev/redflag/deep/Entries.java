@@ -10,6 +10,7 @@ import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.finding.RowRace;
 import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Run;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.text.Description;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,6 +72,10 @@ final class Entries {
       List<String> causes = new ArrayList<>(causesOf(result, run));
       Stream.ofNullable(origins.guessedClassOf(result))
           .forEach(name -> causes.add("class " + name));
+      Scan.Since since = run.scan() == null ? null : run.scan().since();
+      if (since != null && !isOlder.test(result)) {
+        since.change().lostGuardOf(result).ifPresent(guard -> causes.add("change " + guard.loss()));
+      }
       if (Collections.disjoint(seen, causes)) {
         entries.add(result);
       }

@@ -23,9 +23,12 @@ import dev.redflag.analysis.run.FailurePolicy;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
 import dev.redflag.analysis.run.Tool;
+import dev.redflag.analysis.scan.Change;
+import dev.redflag.analysis.scan.Scan;
 import dev.redflag.report.text.RunText;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AnswerTest {
@@ -325,6 +328,28 @@ class AnswerTest {
             finding(Finding.Kind.FIELD, "Cart.total", null, "Cart.<init>", "Cart.total"),
             finding(Finding.Kind.FIELD, "Cart.items", null, "Cart.<init>", "Cart.items"),
             finding(Finding.Kind.FIELD, "Shop.carts", null, "Cart.<init>", "Shop.count"));
+
+    assertThat(Entries.of(run, FailurePolicy.ALL)).hasSize(2);
+  }
+
+  @Test
+  void theResultsOfOneRemovedLockAreOneEntry() {
+    Change.LostGuard lock =
+        new Change.LostGuard(
+            "Cart", Set.of("Cart.add", "Tax.rate"), "removes the lock", "restore it");
+    Change change = new Change(Map.of(), Set.of(), Set.of(), Map.of(), List.of(lock));
+    Run run =
+        runWith(
+                finding(Finding.Kind.FIELD, "Cart.total", null, "Cart.add", "Cart.add"),
+                finding(Finding.Kind.FIELD, "Tax.rate", null, "Tax.set", "Tax.get"),
+                finding(Finding.Kind.FIELD, "Shop.carts", null, "Shop.count", "Shop.count"))
+            .withScan(
+                new Scan(
+                    1,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    new Scan.Since("main", change, List.of(), List.of())));
 
     assertThat(Entries.of(run, FailurePolicy.ALL)).hasSize(2);
   }

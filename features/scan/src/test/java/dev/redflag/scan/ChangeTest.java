@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The option {@code since}, on a real repository. */
 class ChangeTest {
@@ -251,6 +252,25 @@ class ChangeTest {
                   .reach())
           .containsOnly("shop.Cart$Line.total");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "create()",
+        "((java.util.function.Supplier<Object>) () -> MAP).get()",
+        "new ThreadLocal<Object>() { protected Object initialValue() { return MAP; } }"
+      })
+  void aFieldChangesWithTheCodeThatComputesItsValue(String value) throws Exception {
+    String cache =
+        "package shop; class Cache { static Object all = "
+            + value
+            + "; static Object create() { return MAP; } Object get() { return all; } }";
+    write("a module/src/shop/Cache.java", cache.replace("MAP", "new java.util.Hashtable<>()"));
+    commitAsBase();
+    write("a module/src/shop/Cache.java", cache.replace("MAP", "new java.util.HashMap<>()"));
+
+    assertThat(change().reach()).contains("shop.Cache.get");
   }
 
   @Test

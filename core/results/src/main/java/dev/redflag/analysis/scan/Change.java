@@ -98,6 +98,12 @@ public record Change(
     return framesOf(result).anyMatch(this::contains) || fieldsOf(result).anyMatch(fields::contains);
   }
 
+  /** Returns true if a result's own variable has changed, or the method of one of its accesses. */
+  public boolean holds(Finding finding) {
+    return fields.contains(finding.variable())
+        || finding.lanes().stream().anyMatch(lane -> contains(lane.location()));
+  }
+
   /** Returns the lost guard of a result's variable, or else of a method on its stacks. */
   public Optional<LostGuard> lostGuardOf(Result result) {
     List<String> names =

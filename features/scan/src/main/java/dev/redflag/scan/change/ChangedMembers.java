@@ -10,14 +10,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -82,7 +85,7 @@ final class ChangedMembers {
       List<AbstractInsnNode> value = Bytecode.initialValueOf(after, field);
       if (before.fields.stream()
               .noneMatch(old -> old.name.equals(field.name) && isSame(before, old, field, value))
-          || value.stream().anyMatch(this::callsChangedFactory)) {
+          || value.stream().anyMatch(insn -> usesChangedCode(insn, after))) {
         fields.add(nameOf(after.name, field.name));
       }
     }
@@ -98,9 +101,20 @@ final class ChangedMembers {
     return code.stream().map(Bytecode::ofInstruction).toList();
   }
 
-  private boolean callsChangedFactory(AbstractInsnNode insn) {
+  /** A factory method, a lambda or an anonymous class may compute the value. */
+  private boolean usesChangedCode(AbstractInsnNode insn, ClassNode type) {
+    if (insn instanceof InvokeDynamicInsnNode lambda) {
+      return Stream.of(lambda.bsmArgs)
+          .anyMatch(
+              body ->
+                  body instanceof Handle method
+                      && methods.containsKey(nameOf(method.getOwner(), method.getName())));
+    } else if (insn instanceof MethodInsnNode call && call.name.equals("<init>")) {
+      return call.owner.matches(Pattern.quote(type.name) + "\\$\\d+")
+          && methods.keySet().stream()
+              .anyMatch(method -> method.startsWith(nameOf(call.owner, "")));
+    }
     return insn instanceof MethodInsnNode call
-        && !call.name.equals("<init>")
         && methods.containsKey(nameOf(call.owner, call.name));
   }
 
