@@ -159,7 +159,9 @@ final class Comparison {
 
   /** Returns the sentence on why a result counts as new, or null if there is nothing to add. */
   @Nullable String causeOf(Result result) {
-    if (ages.get(result.id()) == Age.UNKNOWN) {
+    if (!has(result) && result.family() != Result.Family.CANDIDATE) {
+      return "It was not compared with the base, so it counts as new.";
+    } else if (ages.get(result.id()) == Age.UNKNOWN) {
       return "Its test could not run on the base, so it counts as new.";
     } else if (ages.get(result.id()) == Age.UNCLEAR) {
       return UNCLEAR;

@@ -395,7 +395,7 @@ public final class DeepRun implements AutoCloseable {
                   ? " Each is a method; the build counts their " + passes + " runs."
                   : ""));
     }
-    if (scope != null) {
+    if (scope != null && (tests > 0 || all.scan() != null)) {
       coverage.add(scope.summary());
     }
     Scan scan = all.scan();
