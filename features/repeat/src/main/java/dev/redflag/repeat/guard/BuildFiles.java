@@ -150,6 +150,8 @@ public final class BuildFiles {
         || (change.isTree()
             && pathsOf(Fact.USERS).stream().anyMatch(old -> old.startsWith(path)))) {
       return false;
+    } else if (change.kind() != FileChange.Kind.REMOVE && hasOtherNames(path)) {
+      return false;
     }
     // Another process may be reading an old pipe.
     return isBelow(path, pathsOf(Fact.CREATED))
@@ -208,6 +210,17 @@ public final class BuildFiles {
 
   private boolean isUsers(Path path) {
     return isBelow(path, pathsOf(Fact.USERS));
+  }
+
+  /** A change of a hard link also changes its other names, which may be anywhere. */
+  private static boolean hasOtherNames(Path path) {
+    try {
+      return Files.isRegularFile(path)
+          && path.getFileSystem().supportedFileAttributeViews().contains("unix")
+          && (int) Files.getAttribute(path, "unix:nlink") > 1;
+    } catch (IOException e) {
+      return Files.exists(path); // Another thread may have removed it.
+    }
   }
 
   private static boolean isSpecial(Path path) {

@@ -122,6 +122,26 @@ class FileRuleTest {
   }
 
   @Test
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void aHardLinkInTheBuildDirectoryMayBeRemovedButNotChanged() throws Exception {
+    oldFile("pom.xml");
+    Path orders = oldFile("data/orders.csv");
+    Path own = oldFile("target/own.csv");
+    Path link = Files.createLink(own.resolveSibling("link.csv"), orders);
+    Path moved = link.resolveSibling("moved.csv");
+    Jvm repetition = new Jvm(true);
+
+    repetition.write(link, true);
+    repetition.write(link, false);
+    repetition.move(link, moved);
+    repetition.write(moved, true);
+
+    assertThat(orders).hasContent("mine");
+    assertThat(link).doesNotExist();
+    assertThat(mayWrite(own)).isTrue();
+  }
+
+  @Test
   void aDirectoryThatTheUserNamesAsCodeStaysTheirs() throws Exception {
     outputs.add(new BuildLayout.Output(project, null, false));
     outputs.add(new BuildLayout.Output(project.resolve("lib"), null, true));
