@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,33 @@ class SecretsIT {
 
   static List<String> tools() {
     return SmallProject.tools();
+  }
+
+  @Test
+  void theFailureThatSurefireStoresHoldsNoSecret() throws Exception {
+    SmallProject project = new SmallProject(SmallProject.MAVEN, SmallProject.Framework.JUPITER);
+    project.configureTests(
+        "<environmentVariables><API_TOKEN>%s</API_TOKEN></environmentVariables>".formatted(LONG),
+        "");
+    project.main("public class Count { int value; public void add() { value++; } }");
+    project.test(
+        """
+        class CountTest {
+          @Test void adds() throws Exception {
+            Count count = new Count();
+            Thread other = new Thread(count::add, "add " + System.getenv("API_TOKEN"));
+            other.start();
+            count.add();
+            other.join();
+          }
+        }
+        """);
+
+    project.run("check").failed();
+
+    assertThat(project.sample.read("target/surefire-reports/com.acme.CountTest.txt"))
+        .contains("add ${API_TOKEN}")
+        .doesNotContain("MADE-UP");
   }
 
   @ParameterizedTest

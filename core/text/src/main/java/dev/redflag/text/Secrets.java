@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -147,6 +148,7 @@ public final class Secrets {
         && !name.contains(value)
         && !(file.isAbsolute() && file.exists())) {
       names.putIfAbsent(value, name);
+      names.putIfAbsent(URLEncoder.encode(value, StandardCharsets.UTF_8), name);
     }
   }
 

@@ -49,6 +49,12 @@ class SecretsTest {
   }
 
   @Test
+  void aSecretIsHiddenInTheFormThatAUrlGivesIt() {
+    assertThat(hide("TOKEN", "MADE-UP&1/2", "/login?p=MADE-UP%261%2F2 MADE-UP&1/2"))
+        .isEqualTo("/login?p=${TOKEN} ${TOKEN}");
+  }
+
+  @Test
   void theLongerOfTwoSecretsIsHiddenWhole() {
     Secrets secrets = Secrets.of(Map.of("A_KEY", "MADE-UP-1"), Map.of("b.key", "MADE-UP-1-more"));
 

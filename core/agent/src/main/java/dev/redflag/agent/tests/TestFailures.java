@@ -17,6 +17,7 @@ import dev.redflag.runtime.thread.OwnPackages;
 import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.thread.Work;
 import dev.redflag.text.Plural;
+import dev.redflag.text.Secrets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -171,7 +172,8 @@ public final class TestFailures {
     }
     List<RaceGroup> groups =
         RaceGroup.of(Findings.merge(races.stream().map(Race::finding).toList()));
-    AssertionError error = new RaceFailure(message(groups));
+    // The build tool stores the message in its own reports.
+    AssertionError error = new RaceFailure(Secrets.ofThisJvm().hideIn(message(groups)));
     String lead = groups.get(0).lead().id();
     races.stream()
         .filter(race -> race.finding().id().equals(lead))
