@@ -92,7 +92,7 @@ public record BenchOptions(
                            take --measure ms without the agent (default: real and suites, 3 forks)
         --suites           times instead the test JVMs of public projects: plain, with JaCoCo, and with
                            a cold and a warm class cache; NAME is collections, text, jexl,
-                           config-server or failsafe; fails if a test changes its outcome
+                           config-server, app-start or failsafe; fails if a test changes its outcome
         --columns A,B      with --suites, only some of jacoco, cold, warm, only-project and twins
         --compare          times whole processes under each detector instead, relative to the first;
                            the JVMs take turns, so that changes in the machine's speed cancel out

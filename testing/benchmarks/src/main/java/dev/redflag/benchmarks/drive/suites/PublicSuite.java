@@ -1,8 +1,12 @@
 package dev.redflag.benchmarks.drive.suites;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** A project whose tests are on Maven Central. {@code src/suites/pom.xml} lists its jars. */
+/**
+ * A project whose tests or libraries are on Maven Central. {@code src/suites/pom.xml} lists its
+ * jars.
+ */
 enum PublicSuite {
   /** Without two classes that mostly sleep, which would hide the cost. */
   COLLECTIONS("commons-collections4-4.5.0", false, "(?!.*(PassiveExpiring|LRU)MapTest).*Test"),
@@ -25,14 +29,17 @@ enum PublicSuite {
           + "|resource\\.\\w+|environment\\.(EnvironmentController|Jdbc|Native|Composite)\\w*)"
           + "Tests(\\$.*)?"),
 
+  /** The start of a Spring Boot application with JPA. Its few sources are in {@code src/suites}. */
+  APP_START(null, false, ".*Test"),
+
   /** Without one class whose sleeping tasks fill a shared pool, which can fail the next test. */
   FAILSAFE("failsafe-3.3.2", true, "(?!.*FutureCompletionTest).*Test");
 
-  private final String jar;
+  private final @Nullable String jar;
   private final boolean concurrent;
   private final String testClasses;
 
-  PublicSuite(String jar, boolean concurrent, String testClasses) {
+  PublicSuite(@Nullable String jar, boolean concurrent, String testClasses) {
     this.jar = jar;
     this.concurrent = concurrent;
     this.testClasses = testClasses;
@@ -43,8 +50,8 @@ enum PublicSuite {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the name of the project's own jar, without its extension. */
-  String jar() {
+  /** Returns the name of the project's own jar, without its extension, or null if it has none. */
+  @Nullable String jar() {
     return jar;
   }
 

@@ -12,13 +12,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /**
  * A suite, laid out as after its own build: its classes and tests in directories, and its
  * dependencies in jars.
  */
 public record SuiteDirectory(PublicSuite suite, Path path) {
+  private static final String CLASSES = "target/classes";
   private static final String TEST_CLASSES = "target/test-classes";
 
   /** Downloads and unpacks a suite below the benchmark module, unless that was done before. */
@@ -31,14 +34,21 @@ public record SuiteDirectory(PublicSuite suite, Path path) {
     if (!Files.exists(done) || Files.mismatch(pom, done) >= 0) {
       Directories.delete(path);
       download(pom, suite.label(), path);
-      directory.unpack(suite.jar() + ".jar", "target/classes");
-      directory.unpack(suite.jar() + "-tests.jar", TEST_CLASSES, "src/test/resources");
+      if (suite.jar() != null) {
+        directory.unpack(suite.jar() + ".jar", CLASSES);
+        directory.unpack(suite.jar() + "-tests.jar", TEST_CLASSES, "src/test/resources");
+      }
       try (Stream<Path> jars = Files.list(path.resolve("lib"))) {
         for (Path jar : jars.filter(file -> file.toString().endsWith("-runtime.jar")).toList()) {
           Files.move(jar, directory.jacoco());
         }
       }
       Files.copy(pom, done);
+    }
+    if (suite.jar() == null) {
+      Path sources = pom.resolveSibling(suite.label());
+      directory.compile(sources.resolve("main"), CLASSES);
+      directory.compile(sources.resolve("test"), TEST_CLASSES);
     }
     copyLauncher(path);
     return directory;
@@ -50,18 +60,37 @@ public record SuiteDirectory(PublicSuite suite, Path path) {
 
   /** Returns the arguments of a JVM that runs the tests and writes their outcomes to a file. */
   List<String> arguments(Path outcomes) throws IOException {
-    List<String> entries = new ArrayList<>(List.of(TEST_CLASSES, "target/classes", "launcher"));
-    try (Stream<Path> jars = Files.list(path.resolve("lib"))) {
-      jars.map(jar -> path.relativize(jar).toString()).sorted().forEach(entries::add);
-    }
+
     return List.of(
         "-ea",
         "-cp",
-        String.join(File.pathSeparator, entries),
+        classPath(),
         SuiteMain.class.getName(),
         TEST_CLASSES,
         suite.testClasses(),
         outcomes.toString());
+  }
+
+  private String classPath() throws IOException {
+    List<Path> entries = new ArrayList<>();
+    Stream.of(TEST_CLASSES, CLASSES, "launcher").map(path::resolve).forEach(entries::add);
+    try (Stream<Path> jars = Files.list(path.resolve("lib"))) {
+      jars.sorted().forEach(entries::add);
+    }
+    return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private void compile(Path sources, String target) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(List.of("-parameters", "-proc:none", "-cp", classPath()));
+    arguments.addAll(List.of("-d", path.resolve(target).toString()));
+    try (Stream<Path> files = Files.list(sources)) {
+      files.map(Path::toString).forEach(arguments::add);
+    }
+    if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new))
+        != 0) {
+      throw new IOException("the sources in " + sources + " do not compile");
+    }
   }
 
   /** Copies the jars of a profile to the directory {@code lib} below a path. */
