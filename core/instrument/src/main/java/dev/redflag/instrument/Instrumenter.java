@@ -400,6 +400,7 @@ public final class Instrumenter {
   private String settings(ClassContext context, boolean checks, boolean members, boolean atomics) {
     StringBuilder text = new StringBuilder();
     text.append(checks ? 'c' : '-').append(members ? 'm' : '-').append(atomics ? 'a' : '-');
+    text.append(context.record().isOfLibrary() ? 'l' : '-');
     text.append(fast ? 'f' : '-').append(pruning.wholeArrays() ? 'w' : '-');
     for (Optimization optimization : Optimization.values()) {
       text.append(pruning.has(optimization) ? 'o' : '-');

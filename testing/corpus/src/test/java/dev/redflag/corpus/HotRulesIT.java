@@ -26,13 +26,13 @@ class HotRulesIT {
   @TempDir Path directory;
 
   /**
-   * Each finding with its id, its confidence and its two sites. The sampled stack traces decide
-   * which occurrence it shows.
+   * Each racing variable with its program and its confidence. A permit can change which of a
+   * thread's sites a finding names.
    */
   private record Verdicts(Set<String> findings, String console) {}
 
   @Test
-  void theFindingsAreThoseOfTheExactRules() throws IOException {
+  void theRacingVariablesAreThoseOfTheExactRules() throws IOException {
     Path library = RandomProgram.pack(HotProgram.compile(directory, FIRST, COUNT));
     Verdicts exact = run(library, "prune=no-hot-sites");
     Verdicts counted = run(library, "stats=true");
@@ -43,6 +43,9 @@ class HotRulesIT {
     for (String counter :
         List.of(
             "plain stores by an owner",
+            "permits for chunks",
+            "accesses under a cached permit",
+            "chunks of long arrays folded",
             "young objects moved to a table",
             "young objects whose cells were reused",
             "reads of frozen variables",
@@ -66,16 +69,8 @@ class HotRulesIT {
     assertThat(outcome.stdout()).isEqualTo("done" + System.lineSeparator());
     Verdicts verdicts = new Verdicts(new TreeSet<>(), outcome.stderr());
     for (Findings.Finding finding : Findings.read(json).findings()) {
-      List<String> sites =
-          finding.accesses().stream()
-              .map(each -> each.kind() + " " + each.stack().get(0))
-              .sorted()
-              .toList();
-      verdicts
-          .findings()
-          .add(
-              String.join(
-                  " ", finding.id(), finding.variable(), finding.confidence(), sites.toString()));
+      String program = finding.accesses().get(0).stack().get(0).replaceAll("\\.\\w+\\(.*", "");
+      verdicts.findings().add(String.join(" ", program, finding.variable(), finding.confidence()));
     }
     return verdicts;
   }

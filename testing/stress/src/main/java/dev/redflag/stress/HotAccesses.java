@@ -7,7 +7,6 @@ import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.config.ShadowLayout;
 import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.hot.YoungCells;
-import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import org.jspecify.annotations.NullMarked;
@@ -39,15 +38,14 @@ final class HotAccesses {
 
   /** Returns true if an access at a hot site finds a race. */
   static boolean hot(ThreadState t, int[] array, int index, boolean write) {
-    return !YoungCells.tryRecordElement(t, array, index, SITE, write)
+    return !YoungCells.tryRecordElements(t, array, index, index + 1, 1, SITE, write)
         && exact(t, array, index, write);
   }
 
   /** Returns true if an access at a hot site to a location with these words finds a race. */
   static boolean owned(ThreadState t, long[] words, boolean write) {
     long slot = TableShadow.slot(0);
-    return !OwnerStores.tryRecord(
-            t, words, Slot.writeOffset(slot), Slot.readOffset(slot), SITE, write, true)
+    return !OwnerStores.tryRecord(t, words, slot, SITE, write)
         && (write
             ? DETECTOR.write(t, words, slot, words, SITE)
             : DETECTOR.read(t, words, slot, words, SITE));

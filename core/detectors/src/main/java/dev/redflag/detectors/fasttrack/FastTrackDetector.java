@@ -8,6 +8,8 @@ import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.hot.OwnerStores;
+import dev.redflag.runtime.hot.Passes;
+import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.fast.SharedSites;
 import dev.redflag.runtime.race.Stacks;
@@ -97,26 +99,17 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
-    if (HotSites.use(site) && tryStore(t, target, slot, site, write, false)) {
-      return true;
-    }
-    return counts(t) == null
-        && !ExcusedSites.contains(site)
-        && OwnerAccesses.tryRecordField(t, target, slot, site, write);
+    boolean isHot = HotSites.use(site);
+    return (isHot || (counts(t) == null && !ExcusedSites.contains(site)))
+        && OwnerAccesses.tryRecordField(t, target, slot, site, write, isHot);
   }
 
   @Override
   @ForceInline
   public boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
-    return tryStore(t, target, slot, site, write, true);
-  }
-
-  @ForceInline
-  private static boolean tryStore(
-      ThreadState t, Object target, long slot, int site, boolean write, boolean hasPass) {
-    return !FastTrackAtomics.mayExist(target, site)
-        && OwnerStores.tryRecord(
-            t, target, Slot.writeOffset(slot), Slot.readOffset(slot), site, write, hasPass);
+    return Passes.has(t, site)
+        && !FastTrackAtomics.mayExist(target, site)
+        && OwnerStores.tryRecord(t, target, slot, site, write);
   }
 
   @Override
@@ -124,27 +117,17 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   public boolean tryRecordOwnElement(
       ThreadState t, TableShadow shadow, int index, int site, boolean write) {
 
-    if (HotSites.isHot(site)
-        && OwnerAccesses.tryStoreElement(t, shadow, index, site, write, false)) {
-      return true;
-    }
-    return counts(t) == null
-        && !ExcusedSites.contains(site)
-        && OwnerAccesses.tryRecordElement(t, shadow, index, site, write);
-  }
-
-  @Override
-  @ForceInline
-  public boolean tryStoreElement(
-      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
-    return OwnerAccesses.tryStoreElement(t, shadow, index, site, write, true);
+    boolean isHot = HotSites.isHot(site);
+    return (isHot || (counts(t) == null && !ExcusedSites.contains(site)))
+        && OwnerAccesses.tryRecordElement(t, shadow, index, site, write, isHot);
   }
 
   @Override
   public int recordStrided(
       ThreadState t, TableShadow shadow, int from, int to, int stride, int site, boolean write) {
-    return counts(t) != null || ExcusedSites.contains(site)
-        ? from
+    int permitted = Permits.record(t, shadow, from, to, stride, site, write);
+    return permitted > from || counts(t) != null || ExcusedSites.contains(site)
+        ? permitted
         : StridedAccesses.record(t, shadow, from, to, stride, site, write);
   }
 
@@ -202,13 +185,13 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (Settings.FAST_MODE) {
       SharedSites.noteRead(t, site, w);
     }
-    int ranges = RangedAccesses.state(side, slot);
+    int ranges = RangedAccesses.state(base, side, slot);
     if (t.heldReads == null
         && !ExcusedSites.contains(site)
         && LockFreeRules.isOrdered(t, w, r)
         && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryReadExclusive(t, base, slot, site, w, r);
-      if (recorded && RangedAccesses.state(side, slot) == ranges) {
+      if (recorded && RangedAccesses.state(base, side, slot) == ranges) {
         return finish(t, false, slot, side, site, false);
       }
     }
@@ -220,12 +203,12 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     if (Settings.FAST_MODE) {
       SharedSites.noteWrite(t, site, w, r);
     }
-    int ranges = RangedAccesses.state(side, slot);
+    int ranges = RangedAccesses.state(base, side, slot);
     if (!ExcusedSites.contains(site)
         && LockFreeRules.isOrdered(t, w, r)
         && !ElementRuns.isOpen(ranges)) {
       boolean recorded = LockFreeRules.tryWriteExclusive(t, base, slot, site, w, r);
-      if (recorded && RangedAccesses.state(side, slot) == ranges) {
+      if (recorded && RangedAccesses.state(base, side, slot) == ranges) {
         return finish(t, false, slot, side, site, true);
       }
     }

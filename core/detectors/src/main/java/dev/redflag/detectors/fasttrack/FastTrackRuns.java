@@ -62,14 +62,38 @@ final class FastTrackRuns {
     return false;
   }
 
+  /**
+   * Gives the elements of a folded chunk their words back. It precedes any other use of the runs.
+   */
+  void unfold(int element) {
+    if (!runs.isFolded() || tryDissolve(element)) {
+      return;
+    }
+    int first = element & -TableShadow.CHUNK;
+    long[] words = new long[2 * Math.min(TableShadow.CHUNK, shadow.length() - first)];
+    runs.copyTo(words);
+    for (int i = 0; i < words.length; i += 2) {
+      putBack(first + i / 2, words[i], words[i + 1]);
+    }
+    runs.clear();
+  }
+
+  /** Replaces all runs by a new chunk. Nobody else sees it yet, so it needs no compare-and-set. */
+  boolean tryDissolve(int element) {
+    boolean isCreated = !runs.hadSeveralReaders() && shadow.tryCreateChunk(element, runs);
+    if (isCreated) {
+      runs.clear();
+    }
+    return isCreated;
+  }
+
   /** Takes an element out of its run: from now on its own words tell its history. */
   void takeOut(int element) {
     int at = runs.find(element);
     if (!runs.has(at, element)) {
       return;
     }
-    if (!runs.hadSeveralReaders() && shadow.tryCreateChunk(element, runs)) {
-      runs.clear(); // Nobody else could see the new words, so they needed no compare-and-set.
+    if (tryDissolve(element)) {
       return;
     }
     if (runs.takeOut() > MANY) {

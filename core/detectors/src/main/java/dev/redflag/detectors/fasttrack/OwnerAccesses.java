@@ -2,6 +2,7 @@ package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.hot.OwnerStores;
+import dev.redflag.runtime.hot.Passes;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The exclusive rules for the most common access that changes a shadow: the first of an epoch, by
- * the only thread that the location's words name. It needs no vector clock and cannot race.
+ * the only thread that the location's words name. At a hot site, the thread may also take over a
+ * location whose words happen before it.
  *
  * <p>The protocol is that of {@link LockFreeRules}. A thread that finds a concurrent change puts
  * its old word back and leaves the access to the general path. If its new word is gone by then, the
@@ -23,27 +25,10 @@ import org.jspecify.annotations.NullMarked;
 final class OwnerAccesses {
   private OwnerAccesses() {}
 
-  /** Records an access to an element at a hot site without a fence, if that is possible. */
-  @ForceInline
-  static boolean tryStoreElement(
-      ThreadState t, TableShadow shadow, int index, int site, boolean write, boolean hasPass) {
-    long[] words = shadow.words(index);
-    int i = TableShadow.wordIndex(index);
-    return words != null
-        && index >= 0
-        && index < shadow.length()
-        && shadow.seemsToHaveOnlyWords(index)
-        && OwnerStores.tryRecord(t, words, offset(i), offset(i + 1), site, write, hasPass);
-  }
-
-  @ForceInline
-  private static boolean hasOnlyWords(TableShadow shadow, int ranges) {
-    return !ElementRuns.isOpen(ranges) && shadow.atomics() == null && !shadow.isStale();
-  }
-
   /** Records an access to a field of an object. Returns false if the general path must do so. */
   @ForceInline
-  static boolean tryRecordField(ThreadState t, Object target, long slot, int site, boolean write) {
+  static boolean tryRecordField(
+      ThreadState t, Object target, long slot, int site, boolean write, boolean isHot) {
     if (FastTrackAtomics.mayExist(target, site)) {
       return false;
     }
@@ -51,7 +36,7 @@ final class OwnerAccesses {
     long other = write ? Slot.readOffset(slot) : Slot.writeOffset(slot);
     long previous = Memory.U.getLong(target, changed);
     long otherWord = Memory.U.getLong(target, other);
-    if (!tryReplace(t, target, changed, previous, otherWord, site)) {
+    if (!tryReplace(t, target, changed, previous, otherWord, site, isHot)) {
       return false;
     }
     if (Memory.U.getLongVolatile(target, other) == otherWord
@@ -65,25 +50,29 @@ final class OwnerAccesses {
   /** Records an access to an array element. Returns false if the general path must do so. */
   @ForceInline
   static boolean tryRecordElement(
-      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
-    long[] words = shadow.words(index);
-    if (words == null || index < 0 || index >= shadow.length()) {
+      ThreadState t, TableShadow shadow, int index, int site, boolean write, boolean isHot) {
+    if (index < 0 || index >= shadow.length() || shadow.isStale()) {
       return false;
     }
-    int ranges = RangedAccesses.state(shadow, index);
-    if (!hasOnlyWords(shadow, ranges)) {
+    long[] words = shadow.words(index);
+    if (words == null) {
+      words = RangedAccesses.createChunk(t, shadow, index, isHot);
+    }
+    int ranges = RangedAccesses.state(words, shadow, index);
+    if (words == null || ElementRuns.isOpen(ranges) || shadow.atomics() != null) {
       return false;
     }
     int i = TableShadow.wordIndex(index);
     int changed = write ? i : i + 1;
     int other = write ? i + 1 : i;
+
     long previous = words[changed];
     long otherWord = words[other];
-    if (!tryReplace(t, words, offset(changed), previous, otherWord, site)) {
+    if (!tryReplace(t, words, offset(changed), previous, otherWord, site, isHot)) {
       return false;
     }
     if (Memory.U.getLongVolatile(words, offset(other)) == otherWord
-        && RangedAccesses.state(shadow, index) == ranges
+        && RangedAccesses.state(words, shadow, index) == ranges
         && shadow.atomics() == null) {
       return true;
     }
@@ -93,17 +82,21 @@ final class OwnerAccesses {
 
   @ForceInline
   private static boolean tryReplace(
-      ThreadState t, Object base, long offset, long previous, long otherWord, int site) {
-    if (!OwnerStores.isOwn(t, previous)
-        || !OwnerStores.isOwn(t, otherWord)
-        || t.heldReads != null) {
+      ThreadState t, Object base, long offset, long previous, long other, int site, boolean isHot) {
+    if (!isOrdered(t, previous, isHot)
+        || !isOrdered(t, other, isHot)
+        || t.isPresent(previous)
+        || t.heldReads != null
+        || !(isHot ? Passes.trySkipTrace(t, site) : Stacks.trySkip(t, site))) {
       return false;
     }
-    if (!Stacks.trySkip(t, site)) {
-      return false;
-    }
-    t.epochUsed = true;
-    return Memory.U.compareAndSetLong(base, offset, previous, Epoch.at(t.epoch, site));
+    return Memory.U.compareAndSetLong(base, offset, previous, Epoch.at(t.useEpoch(), site));
+  }
+
+  /** A locked word has the bit of a shared one. */
+  @ForceInline
+  private static boolean isOrdered(ThreadState t, long word, boolean isHot) {
+    return OwnerStores.isOwn(t, word) || (isHot && !Epoch.isShared(word) && t.knows(word));
   }
 
   private static void undo(ThreadState t, Object base, long offset, long previous, int site) {

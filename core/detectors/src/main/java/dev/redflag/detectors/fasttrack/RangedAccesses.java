@@ -1,10 +1,13 @@
 package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.hot.FreshChunks;
 import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.AtomicLocations;
 import dev.redflag.runtime.shadow.ElementRuns;
+import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
@@ -28,14 +31,54 @@ final class RangedAccesses {
 
   private RangedAccesses() {}
 
-  /** Returns the {@linkplain ElementRuns#state state} of the ranges of a location's chunk. */
-  static int state(Object side, long slot) {
-    return side instanceof TableShadow shadow ? state(shadow, Slot.ordinal(slot)) : 0;
+  /** Returns the state of the ranges of a location's chunk, given the caller's shadow words. */
+  static int state(Object base, Object side, long slot) {
+    return side instanceof TableShadow shadow ? state(base, shadow, Slot.ordinal(slot)) : 0;
+  }
+
+  /** Words that have been {@linkplain FreshChunks folded} are out of date, as in an open chunk. */
+  @ForceInline
+  @SuppressWarnings("ReferenceEquality")
+  static int state(@Nullable Object words, TableShadow shadow, int element) {
+    ElementRuns ranges = shadow.runs(element);
+    if (ranges == null) {
+      return 0;
+    }
+    int state = ranges.state();
+    return shadow.words(element) == words ? state : state | 1;
+  }
+
+  /**
+   * Gives an element's chunk its words for single accesses, and moves its ranges there if that is
+   * cheap. Returns null if the heap has no room.
+   */
+  @DontInline
+  static long @Nullable [] createChunk(
+      ThreadState t, TableShadow shadow, int element, boolean isHot) {
+    ShadowRoom.lookWhereGrown();
+    if (ShadowRoom.isShort() || !shadow.isKept()) {
+      return null;
+    }
+    ElementRuns ranges = shadow.runs(element);
+    boolean isFresh = ranges == null || !ranges.isFolded();
+    if (ranges != null) {
+      ranges.lock();
+      try {
+        new FastTrackRuns(shadow, ranges).tryDissolve(element);
+      } finally {
+        ranges.unlock();
+      }
+    }
+    long[] words = (long[]) shadow.base(element);
+    if (isHot && isFresh) {
+      FreshChunks.add(t, shadow, element);
+    }
+    return words;
   }
 
   /** Returns the state of the ranges of an element's chunk. */
   @ForceInline
-  static int state(TableShadow shadow, int element) {
+  private static int state(TableShadow shadow, int element) {
     ElementRuns ranges = shadow.runs(element);
     return ranges == null ? 0 : ranges.state();
   }
@@ -50,22 +93,28 @@ final class RangedAccesses {
       boolean write,
       @Nullable FastTrackCounts counts) {
     boolean race = false;
-    int state = state(side, slot);
+    int state = state(base, side, slot);
     if (!ElementRuns.isOpen(state)) {
       race = single(t, base, slot, side, site, write, counts);
-      if (state(side, slot) == state) { // otherwise a new range may have missed this access
+      if (state(base, side, slot) == state) { // otherwise a new range may have missed this access
         return race;
       }
     }
-    ElementRuns locked = detach(t, side, slot, write);
+    ElementRuns locked = detach(t, side, slot, site, write);
     if (locked == null) {
       return race;
     }
     try {
-      return single(t, base, slot, side, site, write, counts) || race;
+      return single(t, current(base, side, slot), slot, side, site, write, counts) || race;
     } finally {
       locked.unlock();
     }
+  }
+
+  /** Returns the words of a detached element. They are new if its chunk was folded. */
+  private static Object current(Object base, Object side, long slot) {
+    long[] words = ((TableShadow) side).words(Slot.ordinal(slot));
+    return words == null ? base : words;
   }
 
   private static boolean single(
@@ -88,9 +137,10 @@ final class RangedAccesses {
   static boolean check(
       ThreadState t, Object base, long slot, Object side, int site, boolean write) {
     ElementRuns locked =
-        ElementRuns.isOpen(state(side, slot)) ? detach(null, side, slot, write) : null;
+        ElementRuns.isOpen(state(base, side, slot)) ? detach(null, side, slot, site, write) : null;
     try {
-      return SingleAccesses.check(t, base, slot, side, site, write);
+      return SingleAccesses.check(
+          t, locked == null ? base : current(base, side, slot), slot, side, site, write);
     } finally {
       if (locked != null) {
         locked.unlock();
@@ -106,7 +156,7 @@ final class RangedAccesses {
    */
   @DontInline
   private static @Nullable ElementRuns detach(
-      @Nullable ThreadState t, Object side, long slot, boolean write) {
+      @Nullable ThreadState t, Object side, long slot, int site, boolean write) {
     TableShadow shadow = (TableShadow) side;
     int element = Slot.ordinal(slot);
     ElementRuns ranges = shadow.makeRuns(element);
@@ -114,6 +164,8 @@ final class RangedAccesses {
     boolean detached = false;
     try {
       FastTrackRuns all = new FastTrackRuns(shadow, ranges);
+      all.unfold(element);
+      Permits.revokeFor(t, ranges, site, write);
       if (t == null || !all.isRedundant(t, element, write)) {
         all.takeOut(element);
         detached = true;
@@ -133,6 +185,11 @@ final class RangedAccesses {
     int i = from;
     while (i < to) {
       int end = Math.min(to, (i | (TableShadow.CHUNK - 1)) + 1);
+      int permitted = Permits.record(t, shadow, i, end, 1, site, write);
+      if (permitted > i) {
+        i = permitted;
+        continue;
+      }
       boolean isHot = HotSites.isHot(site);
       // Single accesses would soon dissolve a range in a chunk that they have given words.
       boolean startsNoRange =
@@ -151,6 +208,10 @@ final class RangedAccesses {
       ranges.lock();
       ranges.open();
       try {
+        range.unfold(i);
+        if (write || (ranges.grants() != null && ranges.grants().isExclusive())) {
+          ranges.revokePermits(); // A run would hide the words that the owner stores.
+        }
         // An element with a history beside its words must be checked singly.
         AtomicLocations beside = shadow.atomics();
         int plain = beside == null ? end : beside.firstIn(i, end);

@@ -44,7 +44,7 @@ final class SingleAccesses {
     } else if (Epoch.isShared(r) && w != Epoch.LOCKED && FastTrackRules.happensBefore(w, t)) {
       if (FrozenWord.isFrozen(r)
           && HotSites.isHot(site)
-          && FrozenReads.tryRecord(t, base, w, r, site, false)) {
+          && FrozenReads.tryRecord(t, base, w, r, site)) {
         return false;
       }
       recorded =

@@ -2,7 +2,6 @@ package dev.redflag.detectors.fasttrack;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.OwnerStores;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ElementRuns;
@@ -20,8 +19,6 @@ import org.jspecify.annotations.NullMarked;
  * changed, and repeats its access afterwards. So it does not matter if a plain store overwrites
  * that thread's read word. The write word is still replaced by compare-and-set, because that thread
  * may hold the location's lock in it, and would then overwrite the new word.
- *
- * <p>A hot site needs neither the lock nor the compare-and-set, as in {@link OwnerStores}.
  */
 @NullMarked
 final class StridedAccesses {
@@ -43,11 +40,8 @@ final class StridedAccesses {
     if (words == null || t.heldReads != null) {
       return from;
     }
-    boolean isPlain = HotSites.isHot(site) && shadow.seemsToHaveOnlyWords(from);
     int done = from;
-    if (isPlain) {
-      done = store(t, words, from, end, stride, site, write, true);
-    } else if (stride > 1 && end - from >= MIN_COUNT * stride) {
+    if ((stride > 1 || HotSites.isHot(site)) && end - from >= (long) MIN_COUNT * stride) {
       done = storeLocked(t, shadow, words, from, end, stride, site, write);
     }
     if (done != from) {
@@ -73,8 +67,8 @@ final class StridedAccesses {
     ranges.lock();
     try {
       ranges.open();
-      return ranges.count() == 0 && shadow.atomics() == null
-          ? store(t, words, from, end, stride, site, write, false)
+      return ranges.isEmpty() && shadow.words(from) == words && shadow.atomics() == null
+          ? store(t, words, from, end, stride, site, write)
           : from;
     } finally {
       ranges.unlock();
@@ -82,14 +76,7 @@ final class StridedAccesses {
   }
 
   private static int store(
-      ThreadState t,
-      long[] words,
-      int from,
-      int end,
-      int stride,
-      int site,
-      boolean write,
-      boolean isPlain) {
+      ThreadState t, long[] words, int from, int end, int stride, int site, boolean write) {
     t.epochUsed = true;
     long now = Epoch.at(t.epoch, site);
     long orderedWrite = Epoch.NONE;
@@ -111,8 +98,6 @@ final class StridedAccesses {
       }
       if (!write) {
         words[i + 1] = now;
-      } else if (isPlain) {
-        words[i] = now;
       } else if (!Memory.U.compareAndSetLong(words, Memory.LONGS + ((long) i << 3), w, now)) {
         break;
       }

@@ -65,7 +65,8 @@ public record CachedValues(boolean thread, boolean inlinesElements, boolean inli
         worthwhile |= inLoop[i];
       }
     }
-    boolean inlines = elements <= MAX_INLINED_ELEMENTS;
+    // A library gains more from small methods, which the JIT compiler finishes sooner.
+    boolean inlines = elements <= MAX_INLINED_ELEMENTS && !context.record().isOfLibrary();
     return new CachedValues(
         worthwhile || accesses >= MIN_ACCESSES, inlines, inlines && !loadsTable);
   }

@@ -84,7 +84,7 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
-  /** Like {@link #tryRecordOwnField}, for a hot site for which the thread has a pass. */
+  /** Like {@link #tryRecordOwnField}, for the owner of a field at a hot site. */
   default boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
     return false;
   }
@@ -95,12 +95,6 @@ public interface FastPath extends CheckedRanges.Rules {
    * @return false if the access must be passed to the detector
    */
   default boolean tryRecordOwnElement(
-      ThreadState t, TableShadow shadow, int index, int site, boolean write) {
-    return false;
-  }
-
-  /** Like {@link #tryRecordOwnElement}, for a hot site for which the thread has a pass. */
-  default boolean tryStoreElement(
       ThreadState t, TableShadow shadow, int index, int site, boolean write) {
     return false;
   }

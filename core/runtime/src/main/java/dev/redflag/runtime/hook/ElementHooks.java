@@ -6,8 +6,8 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.Passes;
-import dev.redflag.runtime.hot.YoungCells;
+import dev.redflag.runtime.hot.PermitCache;
+import dev.redflag.runtime.jdk.objects.locations.HotLocations;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
@@ -24,7 +24,10 @@ import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.Nullable;
 
-/** The hooks of single array elements. */
+/**
+ * The hooks of single array elements. An access of a dependency asks for a permit, in a call that
+ * keeps the program's methods small. Any other access asks for a checked range.
+ */
 public final class ElementHooks {
   private ElementHooks() {}
 
@@ -46,7 +49,19 @@ public final class ElementHooks {
 
   @DontInline
   private static void readArrayOutlined(Object array, int index, int site, ThreadState t) {
-    readArrayInline(array, index, site, t);
+    if (HotSites.ON && array != null && PermitCache.tryRecord(t, array, index, site, false)) {
+      return;
+    } else if (HotSites.isEligible(site)) {
+      readWithoutPermit(array, index, site, t);
+    } else if (needsCheck(array, index, t, false)) {
+      readElement(array, index, site, t);
+    }
+  }
+
+  @DontInline
+  private static void readWithoutPermit(
+      @Nullable Object array, int index, int site, ThreadState t) {
+    checkWithoutPermit(array, index, site, t, Moment.READ, false);
   }
 
   /** Checks an array load, with the test of the checked range compiled into the caller. */
@@ -80,7 +95,19 @@ public final class ElementHooks {
 
   @DontInline
   private static void writeArrayOutlined(Object array, int index, int site, ThreadState t) {
-    writeArrayInline(array, index, site, t);
+    if (HotSites.ON && array != null && PermitCache.tryRecord(t, array, index, site, true)) {
+      return;
+    } else if (HotSites.isEligible(site)) {
+      writeWithoutPermit(array, index, site, t);
+    } else if (needsCheck(array, index, t, true)) {
+      writeElement(array, index, site, t);
+    }
+  }
+
+  @DontInline
+  private static void writeWithoutPermit(
+      @Nullable Object array, int index, int site, ThreadState t) {
+    checkWithoutPermit(array, index, site, t, Moment.BEFORE_WRITE, true);
   }
 
   /** Checks an array store, with the test of the checked range compiled into the caller. */
@@ -94,6 +121,18 @@ public final class ElementHooks {
   @DontInline
   private static void writeElement(Object array, int index, int site, ThreadState t) {
     checkElement(array, index, site, t, Moment.BEFORE_WRITE, true);
+  }
+
+  @ForceInline
+  private static void checkWithoutPermit(
+      @Nullable Object array, int index, int site, ThreadState t, Moment moment, boolean write) {
+    try {
+      if (array != null && !HotLocations.tryComplete(t, array, index, site, write)) {
+        findAndCheck(array, index, site, t, moment);
+      }
+    } catch (Throwable error) {
+      Faults.caught(error);
+    }
   }
 
   /** The two shortcuts that are compiled into the program: a lone thread, and a checked range. */
@@ -117,9 +156,7 @@ public final class ElementHooks {
       if (shadow != null && trySkipRepetition(t, shadow, index, write)) {
         return;
       }
-      if (LoneThread.isFarOff(t)
-          && !t.inRuntime
-          && tryRecord(array, shadow, index, site, t, write)) {
+      if (shadow != null && tryRecordOwn(shadow, index, site, t, write)) {
         return;
       }
       findAndCheck(array, index, site, t, moment);
@@ -128,28 +165,12 @@ public final class ElementHooks {
     }
   }
 
-  /** Records an access that cannot race. A pass stands for the preconditions of a hot site. */
-  @ForceInline
-  private static boolean tryRecord(
-      Object array,
-      @Nullable TableShadow shadow,
-      int index,
-      int site,
-      ThreadState t,
-      boolean write) {
-    if (HotSites.ON && Passes.has(t, site)) {
-      return shadow != null
-          ? FAST_PATH.tryStoreElement(t, shadow, index, site, write)
-          : YoungCells.tryRecordElement(t, array, index, site, write);
-    }
-    return shadow != null && tryRecordOwn(shadow, index, site, t, write);
-  }
-
   @DontInline
   private static boolean tryRecordOwn(
       TableShadow shadow, int index, int site, ThreadState t, boolean write) {
-    HotSites.use(site);
-    return !FAST_PATH.ignores(site, write)
+    return LoneThread.isFarOff(t)
+        && !t.inRuntime
+        && !FAST_PATH.ignores(site, write)
         && FAST_PATH.tryRecordOwnElement(t, shadow, index, site, write);
   }
 

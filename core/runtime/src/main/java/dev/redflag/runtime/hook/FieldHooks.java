@@ -11,7 +11,6 @@ import static dev.redflag.runtime.hook.AccessChecks.thread;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.Passes;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.DroppedChecks;
@@ -222,10 +221,8 @@ public final class FieldHooks {
       return FAST_PATH.isRedundantField(t, target, slot, write)
           || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
     }
-    if (HotSites.ON && Passes.has(t, site) && LoneThread.isFarOff(t)) {
-      return FAST_PATH.tryStoreField(t, target, slot, site, write);
-    }
-    return AccessChecks.trySkip(t, target, slot)
+    return (HotSites.ON && FAST_PATH.tryStoreField(t, target, slot, site, write))
+        || AccessChecks.trySkip(t, target, slot)
         || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
   }
 

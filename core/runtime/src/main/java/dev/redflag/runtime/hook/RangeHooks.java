@@ -7,6 +7,9 @@ import static dev.redflag.runtime.hook.AccessChecks.ON;
 import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.PermitCache;
+import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
@@ -24,6 +27,9 @@ import jdk.internal.vm.annotation.ForceInline;
 
 /** What happens at accesses to elements that lie side by side, and are checked together. */
 public final class RangeHooks {
+
+  /** A longer range may be a repetition, which needs no store at all. */
+  private static final int SHORT = 64;
 
   private RangeHooks() {}
 
@@ -76,6 +82,11 @@ public final class RangeHooks {
   private static void checkRange(
       Object array, int from, int to, ThreadState t, int site, boolean write) {
     try {
+      if (HotSites.isEligible(site)
+          && to - from <= SHORT
+          && PermitCache.tryRecord(t, array, from, to, 1, site, write)) {
+        return;
+      }
       boolean cached = AccessChecks.skipsRepetitions();
       if (cached && CheckedRanges.contains(t, array, from, to, write)) {
         return;
@@ -98,6 +109,9 @@ public final class RangeHooks {
       long key = raced ? RacedRanges.keyOf(shadow, write) : 0;
       if (raced && RacedRanges.contains(t, key, site, begin, end)) {
         return;
+      }
+      if (HotSites.isEligible(site) && end - begin <= SHORT) {
+        begin = Permits.record(t, shadow, begin, end, 1, site, write);
       }
       if (EPOCHS && afterRedundant(t, shadow, begin, end, write) == end) {
         if (raced) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.hot;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.ShortLock;
+import dev.redflag.runtime.shadow.PackedWords;
 import java.util.List;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,13 @@ final class CellBlock {
 
   /** Packs the words of the objects that still have cells here, and begins a lap on empty cells. */
   @ReservedStackAccess
-  void beginLap(long start) {
+  void beginLap(long start, PackedWords packer) {
     Lap next = new Lap(start, FIRST_CAPACITY);
     List<Lap> laps = Promotion.INSTANCE.lapsOf(index);
     lock.lock();
     try {
       if (!laps.isEmpty()) {
-        Promotion.INSTANCE.grew(laps.get(laps.size() - 1).pack());
+        Promotion.INSTANCE.grew(laps.get(laps.size() - 1).pack(packer));
       }
       Memory.U.copyMemory(
           EMPTY_CELLS,

@@ -19,7 +19,8 @@ import jdk.internal.vm.annotation.ForceInline;
  *
  * <p>The identity hash is a permutation of the number's low 31 bits, and the lap is the rest. The
  * JVM does not use the bits of the lap, and preserves them with the hash. No lap is 0, so a hash
- * that the JVM gave is never taken for a number.
+ * that the JVM gave is never taken for a number. The highest lap is no part of a number either. It
+ * marks an object of a table whose hash is unique there, so that the header identifies it.
  */
 final class CellHeaders {
   private static final int HASH_BITS = 31;
@@ -32,7 +33,9 @@ final class CellHeaders {
   static final long FIRST_NUMBER = 1L << HASH_BITS;
 
   /** The number after the highest one. */
-  static final long END_NUMBER = (LAP_MASK + 1L) << HASH_BITS;
+  static final long END_NUMBER = (long) LAP_MASK << HASH_BITS;
+
+  private static final long LAP_BITS = (long) LAP_MASK << LAP_SHIFT;
 
   /** The lock bits, and the bit of biased locking. */
   private static final long LOCK_BITS = 7;
@@ -51,10 +54,7 @@ final class CellHeaders {
   private static final int MIX_INVERSE = 0xA5CB9243;
 
   private static final long TAKEN_BITS =
-      ((long) Integer.MAX_VALUE << HASH_SHIFT)
-          | ((long) LAP_MASK << LAP_SHIFT)
-          | AGE_BITS
-          | LOCK_BITS;
+      ((long) Integer.MAX_VALUE << HASH_SHIFT) | LAP_BITS | AGE_BITS | LOCK_BITS;
 
   /** Whether this JVM's headers can hold a number. */
   static final boolean ARE_USABLE = HotSites.ON && probe();
@@ -78,7 +78,21 @@ final class CellHeaders {
   /** Returns true if a header is of an unlocked object with a cell number. */
   @ForceInline
   static boolean hasNumber(long header) {
-    return isUnlocked(header) && lap(header) != 0;
+    return isUnlocked(header) && lap(header) != 0 && lap(header) != LAP_MASK;
+  }
+
+  /** Returns true if a header identifies an unlocked object of a table. */
+  @ForceInline
+  static boolean isMarked(long header) {
+    return (header & (LAP_BITS | LOCK_BITS)) == (LAP_BITS | UNLOCKED);
+  }
+
+  /** Marks an unlocked object of a table. No other object there may have its hash. */
+  static void tryMark(Object object) {
+    long header = load(object);
+    if (isUnlocked(header)) {
+      Memory.U.compareAndSetLong(object, 0L, header, header | LAP_BITS);
+    }
   }
 
   /** A lock can replace the rest of a header. */
@@ -100,6 +114,14 @@ final class CellHeaders {
     long numbered =
         header | ((long) hash(number) << HASH_SHIFT) | ((number >>> HASH_BITS) << LAP_SHIFT);
     return isFree(header) && Memory.U.compareAndSetLong(object, 0L, header, numbered);
+  }
+
+  /** Removes the lap from an unlocked header, so that hooks no longer look for cells. */
+  static void tryRemoveNumber(Object object) {
+    long header = load(object);
+    if (hasNumber(header)) {
+      Memory.U.compareAndSetLong(object, 0L, header, header & ~LAP_BITS);
+    }
   }
 
   /** Numbers often have a constant distance, which must not show in any bits of their hashes. */

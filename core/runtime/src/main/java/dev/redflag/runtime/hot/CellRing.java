@@ -3,6 +3,7 @@ package dev.redflag.runtime.hot;
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.memory.ShortLock;
+import dev.redflag.runtime.shadow.PackedWords;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.thread.HotState;
 import jdk.internal.vm.annotation.DontInline;
@@ -83,9 +84,31 @@ final class CellRing {
     return Epoch.at(number | Epoch.SHARED, thread);
   }
 
-  /** Returns the thread in a key. */
-  static int owner(long key) {
-    return Epoch.site(key & ~MOVED);
+  private static int owner(long head) {
+    return Epoch.site(Memory.U.getLong(head) & ~MOVED);
+  }
+
+  /** Returns the number of cells after a head. */
+  @ForceInline
+  static int length(long head) {
+    return (int) Memory.U.getLong(head + Long.BYTES);
+  }
+
+  /**
+   * Copies the words after a head. It leaves out those of other threads, because a delayed thread
+   * can fill an empty word of the object that has taken over its cells.
+   */
+  static void copy(long head, long[] words) {
+    int owner = owner(head);
+    for (int i = 0; i < words.length; i++) {
+      long word = Memory.U.getLong(head + CELL_BYTES + (long) i * Long.BYTES);
+      words[i] = Epoch.thread(word) == owner ? word : Epoch.NONE;
+    }
+  }
+
+  /** Packs the words after a head that {@link #copy} would copy. */
+  static void pack(long head, PackedWords packer) {
+    packer.add(null, head + CELL_BYTES, length(head), owner(head));
   }
 
   /** Returns a number above those of all cells so far. */
@@ -146,7 +169,7 @@ final class CellRing {
     }
     // After an error here, the block stays open without a user, and its objects keep their cells.
     Promotion.INSTANCE.sweepIfNeeded();
-    blockOf(start).beginLap(start);
+    blockOf(start).beginLap(start, state.packer());
     resume(state, start);
     return true;
   }

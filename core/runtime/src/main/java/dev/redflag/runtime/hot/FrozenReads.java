@@ -12,7 +12,7 @@ import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rule 3: a location that several threads keep reading gets a ticket in its read word. Each thread
+ * Rule 4: a location that several threads keep reading gets a ticket in its read word. Each thread
  * then records its reads at that index of its own plane. The location's read vector is its earlier
  * readers together with these entries, so a writer's verdict is exact. The write ends the freeze.
  */
@@ -46,19 +46,17 @@ public final class FrozenReads {
   /**
    * Records a read of a frozen location at a hot site.
    *
-   * @param hasPass true if the caller has seen that the thread has a pass for the site
    * @return false if the exact rules must record the read
    */
   @ForceInline
-  public static boolean tryRecord(
-      ThreadState t, Object base, long w, long r, int site, boolean hasPass) {
+  public static boolean tryRecord(ThreadState t, Object base, long w, long r, int site) {
     long[] plane = t.frozenReads;
     int ticket = FrozenWord.ticket(r);
-    if (ticket >= plane.length) {
+    if (ticket >= plane.length || w == Epoch.LOCKED) {
       return false;
     }
-    boolean isOrdered = w != Epoch.LOCKED && t.knows(w);
-    if (!isOrdered || t.isPresent(plane[ticket]) || !(hasPass || Passes.trySkipTrace(t, site))) {
+    long last = plane[ticket]; // That read was ordered after the write, so this one is too.
+    if ((last == Epoch.NONE && !t.knows(w)) || t.isPresent(last) || !Passes.trySkipTrace(t, site)) {
       return false;
     }
     t.epochUsed = true;

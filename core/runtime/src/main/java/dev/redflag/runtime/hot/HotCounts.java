@@ -9,9 +9,12 @@ public enum HotCounts {
   HOT_SITES("sites that became hot"),
   COOLED_SITES("hot sites cooled by an unordered access"),
   OWNER_STORES("plain stores by an owner"),
+  PERMITS("permits for chunks"),
+  PERMITTED("accesses under a cached permit"),
   YOUNG_OBJECTS("young objects with cells"),
   PROMOTIONS("young objects moved to a table"),
   PACKED("young objects whose cells were reused"),
+  FOLDED("chunks of long arrays folded"),
   FROZEN("variables frozen"),
   THAWED("frozen variables written"),
   FROZEN_READS("reads of frozen variables");

@@ -4,11 +4,9 @@ import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.config.HotLimits;
 import dev.redflag.runtime.config.RuntimeConfig;
 import dev.redflag.runtime.race.Stacks;
-import dev.redflag.runtime.site.ClassRecord;
 import dev.redflag.runtime.site.ExcusedSites;
-import dev.redflag.runtime.site.Site;
 import dev.redflag.runtime.site.SiteHeat;
-import dev.redflag.runtime.site.Sites;
+import dev.redflag.runtime.thread.HotState;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
@@ -28,8 +26,6 @@ public final class HotSites {
 
   static final HotLimits LIMITS = CONFIGURED != null ? CONFIGURED : HotLimits.standard(false);
 
-  private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
-
   /* A heat is COOLED, or the number of slow paths that a cold site has taken, or HOT with flags. */
   private static final int COOLED = Integer.MAX_VALUE;
   private static final int HOT = 1 << 31;
@@ -48,6 +44,12 @@ public final class HotSites {
   }
 
   private HotSites() {}
+
+  /** Returns true if a site can ever be hot. The JIT compiler folds it. */
+  @ForceInline
+  public static boolean isEligible(int site) {
+    return ON && SiteHeat.isOfDependency(site);
+  }
 
   /** Returns true if a site is hot. */
   @ForceInline
@@ -74,19 +76,11 @@ public final class HotSites {
       SiteHeat.tryReplace(number, heat, heat + 1);
       return;
     }
-    Site site = Sites.site(number);
-    if (site == null || !isOfDependency(site.owner()) || ExcusedSites.contains(number)) {
+    if (!SiteHeat.isOfDependency(number) || ExcusedSites.contains(number)) {
       SiteHeat.set(number, COOLED);
     } else if (SiteHeat.tryReplace(number, heat, HOT)) {
       HotCounts.HOT_SITES.add();
     }
-  }
-
-  /** The JDK's libraries count too. */
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean isOfDependency(@Nullable ClassRecord owner) {
-    return owner != null
-        && (owner.dependency || owner.loader() == null || owner.loader() == PLATFORM);
   }
 
   private static void revokePasses() {
@@ -130,6 +124,7 @@ public final class HotSites {
   /** Takes back what the rules have lent to a thread that ends. */
   public static void onThreadEnd(ThreadState t) {
     if (ON) {
+      t.permits = HotState.NO_PERMITS;
       CellRing.giveBack(t.hot);
       FrozenPlanes.giveBack(t);
     }

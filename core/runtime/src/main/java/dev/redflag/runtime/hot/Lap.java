@@ -2,6 +2,7 @@ package dev.redflag.runtime.hot;
 
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.IdentityEntry;
+import dev.redflag.runtime.shadow.PackedWords;
 import java.util.Arrays;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -36,14 +37,14 @@ final class Lap {
   /** Null for an object that has a table entry. */
   private @Nullable Entry[] entries;
 
-  /** The {@link PackedWords} of each object, or null until the cells are reused. */
-  private long @Nullable [][] runs;
+  /** The {@link PackedWords} of the objects, or null until the cells are reused. */
+  private byte @Nullable [] packed;
+
+  /** The position of each object's packed words, and then their end. */
+  private int[] positions = {};
 
   private int count;
   private int age;
-
-  /** The bytes of the runs. */
-  private long runBytes;
 
   Lap(long start, int capacity) {
     this.start = start;
@@ -57,7 +58,7 @@ final class Lap {
 
   /** Returns roughly the bytes that this lap holds. */
   long weight() {
-    return (count + 2L) * ENTRY_BYTES + runBytes;
+    return (count + 2L) * ENTRY_BYTES + (packed == null ? 0 : packed.length);
   }
 
   /** Adds an object. The change of its header then publishes that. */
@@ -82,7 +83,9 @@ final class Lap {
     entries = moreEntries;
   }
 
-  /** Copies an object's words from its cells or its runs. Returns false if it is not here. */
+  /**
+   * Copies an object's words from its cells or their packed form. Returns false if it is not here.
+   */
   boolean tryPromote(Object object, long number, long[] words) {
     int size = count;
     Memory.U.loadFence();
@@ -91,12 +94,12 @@ final class Lap {
     if (entry == null || !entry.isFor(object)) {
       return false;
     }
-    if (runs != null) {
-      PackedWords.unpack(runs[i], words);
+    if (packed != null) {
+      PackedWords.unpack(packed, positions[i], words);
     } else {
       markMoved(i);
       Memory.U.fullFence();
-      PackedWords.copy(head(i), words);
+      CellRing.copy(head(i), words);
     }
     entries[i] = null;
     return true;
@@ -106,25 +109,26 @@ final class Lap {
    * Takes the words of all objects out of their cells, unless that has been done. Returns their
    * bytes.
    */
-  long pack() {
-    if (runs != null) {
+  long pack(PackedWords packer) {
+    if (packed != null) {
       return 0;
     }
-    long[][] packed = new long[count][];
+    int[] starts = new int[count + 1];
     for (int i = 0; i < count; i++) {
       markMoved(i);
     }
     Memory.U.fullFence();
-    PackedWords packer = new PackedWords();
+    packer.clear();
     for (int i = 0; i < count; i++) {
       if (entries[i] != null) {
-        packed[i] = packer.pack(head(i));
+        CellRing.pack(head(i), packer);
         HotCounts.PACKED.add();
       }
+      starts[i + 1] = packer.size();
     }
-    runs = packed;
-    runBytes = packer.bytes;
-    return runBytes;
+    positions = starts;
+    packed = packer.toArray();
+    return packer.size();
   }
 
   private long head(int i) {
@@ -161,17 +165,20 @@ final class Lap {
   private Lap compacted(int alive) {
     Lap kept = new Lap(start, alive);
     kept.age = age;
-    kept.runBytes = runBytes * alive / Math.max(1, count);
-    kept.runs = runs == null ? null : new long[alive][];
+    byte[] records = alive == 0 ? null : packed;
+    PackedWords packer = new PackedWords();
+    kept.positions = new int[records == null ? 0 : alive + 1];
     for (int i = 0; kept.count < alive; i++) {
       if (entries[i] != null) {
-        if (runs != null && kept.runs != null) {
-          kept.runs[kept.count] = runs[i];
+        if (records != null) {
+          packer.add(records, positions[i], positions[i + 1]);
+          kept.positions[kept.count + 1] = packer.size();
         }
         kept.heads[kept.count] = heads[i];
         kept.entries[kept.count++] = entries[i];
       }
     }
+    kept.packed = packed == null ? null : packer.toArray();
     return kept;
   }
 }

@@ -1,5 +1,6 @@
 package dev.redflag.runtime.hot;
 
+import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.thread.HotState;
 import dev.redflag.runtime.thread.ThreadState;
@@ -28,7 +29,7 @@ public final class Passes {
 
   /** Returns true if an access at a hot site needs no stack trace, and counts it. */
   @ForceInline
-  static boolean trySkipTrace(ThreadState t, int site) {
+  public static boolean trySkipTrace(ThreadState t, int site) {
     return has(t, site) || trySkipSampled(t, site);
   }
 
@@ -54,7 +55,7 @@ public final class Passes {
     if (!Stacks.trySkip(t, site)) {
       return false;
     }
-    if (t.heldReads == null && t.history.sampler.isSettled(site)) {
+    if (t.heldReads == null && (DELAY == 0 || t.history.sampler.isSettled(site))) {
       grant(t, site);
     }
     return true;
@@ -75,6 +76,10 @@ public final class Passes {
     granted[word] |= 1L << site;
     if (t.passes != granted) {
       t.passes = granted;
+    }
+    Memory.U.fullFence(); // A thread that has just revoked the passes may have missed this one.
+    if (!HotSites.isHot(site)) {
+      t.revokePasses();
     }
   }
 }

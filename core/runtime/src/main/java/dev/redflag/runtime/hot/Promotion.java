@@ -1,12 +1,12 @@
 package dev.redflag.runtime.hot;
 
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.shadow.CollectionWatch;
 import dev.redflag.runtime.shadow.EarlierHistory;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Sweepable;
 import dev.redflag.runtime.shadow.TableShadow;
 import java.lang.ref.SoftReference;
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +33,7 @@ final class Promotion extends Sweepable implements EarlierHistory {
   /** The bytes of the laps. A lost update lasts only until the next sweep. */
   private long weight;
 
-  /** Cleared by the first collection after the last sweep. */
-  private volatile WeakReference<Object> sentinel = new WeakReference<>(new Object());
+  private final CollectionWatch sinceSweep = new CollectionWatch();
 
   @SuppressWarnings("unused") // through SWEEPING
   private volatile int sweeping;
@@ -95,6 +94,7 @@ final class Promotion extends Sweepable implements EarlierHistory {
         shadow.length() > 0
             && CellRing.blockOf(number).tryPromote(object, number, (long[]) shadow.base(0));
     if (isFound) {
+      CellHeaders.tryRemoveNumber(object);
       HotCounts.PROMOTIONS.add();
     }
     return isFound;
@@ -102,9 +102,9 @@ final class Promotion extends Sweepable implements EarlierHistory {
 
   @Override
   public void sweepIfNeeded() {
-    if (sentinel.refersTo(null) && Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
+    if (sinceSweep.hasCollected() && Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
       try {
-        sentinel = new WeakReference<>(new Object());
+        sinceSweep.reset();
         sweeps++;
         long left = 0;
         for (CellBlock block : CellRing.BLOCKS) {

@@ -2,6 +2,7 @@ package dev.redflag.runtime.hot;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
 import dev.redflag.runtime.thread.HotState;
@@ -11,7 +12,7 @@ import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Rule 2: a short array or a JDK object that is first accessed at a hot site keeps its shadow words
+ * Rule 3: a short array or a JDK object that is first accessed at a hot site keeps its shadow words
  * in the {@link CellRing} instead of a table entry. An object without an identity hash has no
  * history, so that access cannot race. The cells serve that one thread at hot sites, until the ring
  * reuses them. Any other access looks the object up in its table, and {@link Promotion} then moves
@@ -23,6 +24,12 @@ public final class YoungCells {
 
   /** The objects that a thread gives table entries first. Short-lived threads never use cells. */
   private static final int DELAY = HotSites.LIMITS.period() - 1;
+
+  /**
+   * One in this many accesses moves its array to the table and gets a permit for it. So the arrays
+   * that are used most get there first, and the cost is shared by the accesses before.
+   */
+  private static final int PROMOTION_PERIOD = 8 * HotSites.LIMITS.period();
 
   /** Whether this run uses the rule. */
   public static final boolean ON = CellRing.EXISTS;
@@ -36,40 +43,36 @@ public final class YoungCells {
 
   private YoungCells() {}
 
-  /** Records an access at a hot site to an element, if its array is or can be young. */
+  /** Returns true if an object may be young. Otherwise it has no history outside its table. */
   @ForceInline
-  public static boolean tryRecordElement(
-      ThreadState t, Object array, int index, int site, boolean write) {
-    int length = Array.getLength(array);
-    return length <= MAX_LENGTH
-        && index >= 0
-        && index < length
-        && tryRecord(t, array, length, index, site, write);
+  public static boolean mayHaveCells(Object object) {
+    return ON && CellHeaders.hasNumber(CellHeaders.load(object));
+  }
+
+  /** Completes an access to a young object of the thread: a repetition, or one at a hot site. */
+  @ForceInline
+  public static boolean tryUpdate(
+      ThreadState t, Object object, int location, int site, boolean write) {
+    long number = ownNumber(t, CellHeaders.load(object));
+    long head = CellRing.address(number);
+    if (number == 0 || location < 0 || location >= CellRing.length(head)) {
+      return false;
+    }
+    if (--t.hot.usesUntilPromotion < 0 && tryPromote(t, object, site)) {
+      return false;
+    }
+    long cell = head + (location + 1L) * CellRing.CELL_BYTES;
+    return isRepetition(t, cell, write)
+        || (Passes.has(t, site)
+            && !t.inRuntime
+            && tryReplace(t, word(cell, write), site)
+            && isStillOwn(t, number));
   }
 
   /** Records an access at a hot site to the structure of a JDK object, if it is or can be young. */
   @DontInline
   public static boolean tryRecordStructure(ThreadState t, Object object, int site, boolean write) {
-    return tryRecord(t, object, 1, 0, site, write);
-  }
-
-  @ForceInline
-  private static boolean tryRecord(
-      ThreadState t, Object object, int length, int location, int site, boolean write) {
-    if (!ON || t.heldReads != null || t.inRuntime) {
-      return false;
-    }
-    long header = CellHeaders.load(object);
-    if (CellHeaders.isFree(header)) {
-      return tryCreate(t, object, length, location, location + 1, 1, site, write);
-    }
-    long number = ownNumber(t, header);
-    if (number == 0) {
-      return false;
-    }
-    long cell = CellRing.address(number) + (location + 1L) * CellRing.CELL_BYTES;
-    return isRepetition(t, cell, write)
-        || (tryReplace(t, word(cell, write), site) && confirm(t, number, site));
+    return tryRecord(t, object, 1, 0, 1, 1, site, write);
   }
 
   /**
@@ -80,17 +83,48 @@ public final class YoungCells {
   public static boolean tryRecordElements(
       ThreadState t, Object array, int first, int end, int stride, int site, boolean write) {
     int length = Array.getLength(array);
-    if (!ON || length > MAX_LENGTH || first < 0 || t.heldReads != null || t.inRuntime) {
+    return length <= MAX_LENGTH
+        && first >= 0
+        && tryRecord(
+            t,
+            array,
+            length,
+            first,
+            Math.min(end, length),
+            Math.min(stride, MAX_LENGTH),
+            site,
+            write);
+  }
+
+  @ForceInline
+  private static boolean tryRecord(
+      ThreadState t,
+      Object object,
+      int length,
+      int from,
+      int to,
+      int step,
+      int site,
+      boolean write) {
+    if (!ON || t.heldReads != null || t.inRuntime) {
       return false;
     }
-    int to = Math.min(end, length);
-    int step = Math.min(stride, MAX_LENGTH);
-    long header = CellHeaders.load(array);
+    long header = CellHeaders.load(object);
     if (CellHeaders.isFree(header)) {
-      return tryCreate(t, array, length, first, to, step, site, write);
+      return tryCreate(t, object, length, from, to, step, site, write);
     }
     long number = ownNumber(t, header);
-    return number != 0 && tryUpdate(t, number, first, to, step, site, write);
+    return number != 0 && tryUpdateRange(t, number, from, to, step, site, write);
+  }
+
+  @DontInline
+  private static boolean tryPromote(ThreadState t, Object object, int site) {
+    t.hot.usesUntilPromotion = PROMOTION_PERIOD + (site & 7); // A fixed period could miss an array.
+    if (t.inRuntime || !object.getClass().isArray() || ShadowRoom.isShort()) {
+      return false;
+    }
+    Permits.grant(t, t.arrays.shadowOf(object), 0, true);
+    return true;
   }
 
   /** Returns true if the thread has written a young JDK object in its present epoch. */
@@ -146,7 +180,7 @@ public final class YoungCells {
     return true;
   }
 
-  private static boolean tryUpdate(
+  private static boolean tryUpdateRange(
       ThreadState t, long number, int from, int to, int step, int site, boolean write) {
     boolean isOpen = CellRing.isOpen(t.hot, number);
     boolean hasChanged = false;
@@ -187,14 +221,19 @@ public final class YoungCells {
         && Memory.U.compareAndSetLong(null, address, previous, Epoch.at(t.useEpoch(), site));
   }
 
-  /** Follows a fence. Returns false if a promotion may have missed the new words. */
   @ForceInline
   private static boolean confirm(ThreadState t, long number, int site) {
-    if (Memory.U.getLongVolatile(null, CellRing.address(number))
-        != CellRing.key(number, t.number)) {
+    if (!isStillOwn(t, number)) {
       return false;
     }
     Passes.remember(t, number, site);
     return true;
+  }
+
+  /** Follows a fence. Returns false if a promotion may have missed the new words. */
+  @ForceInline
+  private static boolean isStillOwn(ThreadState t, long number) {
+    return Memory.U.getLongVolatile(null, CellRing.address(number))
+        == CellRing.key(number, t.number);
   }
 }

@@ -14,6 +14,8 @@ import jdk.internal.vm.annotation.DontInline;
  * first. Who was past that question when the runs were made asks once more when it is done: the
  * {@link #state} is then another one, also where the runs are gone again.
  *
+ * <p>The same protocol protects a chunk that is folded, or for which there are {@link Grants}.
+ *
  * <p>All but the lock is guarded by the lock.
  */
 public final class ElementRuns {
@@ -43,13 +45,19 @@ public final class ElementRuns {
   /** The reads of a run with more than one reader, else null; null where no run ever had. */
   private long[][] readers;
 
+  /** The {@link PackedWords} of a chunk that is folded, and has no runs; else null. */
+  private byte[] folded;
+
+  /** Null until a thread asks for a permit. Also read without the lock. */
+  private Grants grants;
+
   public void lock() {
     Memory.lock(this, LOCK);
   }
 
   /** Gives back the lock; where there are no runs, elements are accessed without it from now on. */
   public void unlock() {
-    if (count == 0 && isOpen(state)) {
+    if (isEmpty() && isOpen(state)) {
       state++;
     }
     Memory.unlock(this, LOCK);
@@ -67,11 +75,6 @@ public final class ElementRuns {
   /** A number that changes when the chunk gets runs and when it has none any more. */
   public int state() {
     return state;
-  }
-
-  /** Returns true if no element is in a run, with a plain load. */
-  boolean seemsClosed() {
-    return !isOpen(Memory.U.getInt(this, STATE));
   }
 
   /** Whether elements may be in runs, in that state. */
@@ -132,8 +135,68 @@ public final class ElementRuns {
     return readers != null;
   }
 
+  /** Returns true if each element has its history in its own words, and there is no permit. */
+  public boolean isEmpty() {
+    return count == 0 && folded == null && (grants == null || grants.isEmpty());
+  }
+
+  /** Returns the permits of the chunk, or null if no thread has asked for one. */
+  public Grants grants() {
+    return grants;
+  }
+
+  /** Returns the permits of the chunk. */
+  public Grants makeGrants() {
+    if (grants == null) {
+      Grants made = new Grants();
+      Memory.U.storeFence();
+      grants = made;
+    }
+    return grants;
+  }
+
+  /** Revokes all permits of the chunk. */
+  public void revokePermits() {
+    Grants all = grants;
+    if (all != null) {
+      all.revoke();
+    }
+  }
+
+  /** Returns true if the whole chunk has its history here, in packed form. */
+  public boolean isFolded() {
+    return folded != null;
+  }
+
+  int foldedBytes() {
+    byte[] packed = folded;
+    return packed == null ? 0 : packed.length;
+  }
+
+  /** Takes over the history of the whole chunk, which is open and has no runs. */
+  void fold(byte[] packed) {
+    folded = packed;
+  }
+
+  /** Writes the history that is kept here into the words of a chunk. */
+  public void copyTo(long[] words) {
+    if (folded != null) {
+      PackedWords.unpack(folded, 0, words);
+    }
+    for (int run = 0; run < count; run++) {
+      long written = written(run);
+      long read = read(run);
+      int last = TableShadow.wordIndex(to(run) - 1);
+      for (int i = TableShadow.wordIndex(from(run)); i <= last; i += 2) {
+        words[i] = written;
+        words[i + 1] = read;
+      }
+    }
+  }
+
   /** Removes all runs. */
   public void clear() {
+    folded = null;
     count = 0;
     readers = null;
   }

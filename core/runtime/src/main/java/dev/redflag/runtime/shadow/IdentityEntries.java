@@ -59,6 +59,21 @@ final class IdentityEntries {
     }
   }
 
+  /** Returns true if another entry has the hash of this one. */
+  boolean hasTwin(IdentityEntry entry) {
+    int mask = index.length - 1;
+    for (int i = entry.hash & mask; ; i = i + 1 & mask) {
+      int slot = Memory.U.getIntAcquire(index, offset(i));
+      if (slot == 0) {
+        return false;
+      }
+      IdentityEntry other = entries[(slot & mask) - 1];
+      if (other != null && other != entry && other.hash == entry.hash) {
+        return true;
+      }
+    }
+  }
+
   boolean isFull() {
     return used == entries.length;
   }

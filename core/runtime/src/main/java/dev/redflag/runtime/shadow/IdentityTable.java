@@ -3,7 +3,6 @@ package dev.redflag.runtime.shadow;
 import dev.redflag.runtime.memory.Memory;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
-import java.lang.ref.WeakReference;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ReservedStackAccess;
 
@@ -52,8 +51,7 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
 
   private final Segment[] segments = new Segment[1 << SEGMENT_BITS];
 
-  /** Cleared by the first collection after the last sweep. */
-  private volatile WeakReference<Object> sentinel = new WeakReference<>(new Object());
+  private final CollectionWatch sinceSweep = new CollectionWatch();
 
   /** Weight added since the last sweep; updated without a lock, a lost update does not matter. */
   private volatile long added;
@@ -157,6 +155,12 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
     return entries == null ? null : (E) entries.find(referent, hash);
   }
 
+  /** Returns false if no other entry has the hash of this one, which may be of another table. */
+  public final boolean mayHaveTwin(IdentityEntry entry) {
+    IdentityEntries entries = segment(entry.hash).entries();
+    return entries == null || entries.hasTwin(entry);
+  }
+
   /** The entry of {@code referent}, made now where it had none. */
   public E get(Object referent) {
     int hash = System.identityHashCode(referent);
@@ -240,9 +244,9 @@ public abstract class IdentityTable<E extends IdentityEntry> extends Sweepable {
   /** Sweeps, if a collection came since the last sweep: else nothing can have gone. */
   @Override
   public final void sweepIfNeeded() {
-    if (sentinel.refersTo(null) && Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
+    if (sinceSweep.hasCollected() && Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
       try {
-        sentinel = new WeakReference<>(new Object());
+        sinceSweep.reset();
         sweep();
       } finally {
         sweeping = 0;

@@ -14,7 +14,7 @@ import jdk.internal.vm.annotation.DontInline;
  * word, that a writer who has not seen it comes after it.
  */
 public final class ReadPlane {
-  private static final int BLOCK_BITS = 8;
+  private static final int BLOCK_BITS = TableShadow.CHUNK_BITS;
   private static final int BLOCK = 1 << BLOCK_BITS;
   private static final int SMALLEST_BLOCK = 8;
 
@@ -57,6 +57,18 @@ public final class ReadPlane {
       block = grow(k, i);
     }
     block[i] = word;
+  }
+
+  /**
+   * Returns the words of a chunk, given its last location. They are never replaced afterwards.
+   * Called by the owner only.
+   */
+  public long[] wordsUpTo(int last) {
+    long[][] b = blocks;
+    int k = last >>> BLOCK_BITS;
+    long[] block = k < b.length ? b[k] : null;
+    int i = last & BLOCK - 1;
+    return block != null && i < block.length ? block : grow(k, i);
   }
 
   /** Bytes that the blocks hold. */

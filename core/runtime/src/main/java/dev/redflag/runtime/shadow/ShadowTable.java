@@ -92,6 +92,11 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
     earlier = history;
   }
 
+  /** Returns false if a shadow is the only one of an array or JDK object with its hash. */
+  public static boolean mayHaveTwins(TableShadow shadow) {
+    return ARRAYS.mayHaveTwin(shadow) || STATES.mayHaveTwin(shadow);
+  }
+
   /** Returns the shadow that holds an instance field of a class that was not woven. */
   public static TableShadow ofUnwovenField(Object target, int location) {
     boolean isFirst = location < FIRST_LOCATIONS && !(target instanceof Class);

@@ -17,10 +17,9 @@ import jdk.internal.vm.annotation.Stable;
  * layout there is one chunk, a {@code long[]} of two words. {@code ordinal} of a slot is the
  * location's number.
  *
- * <p>Memory ordering: a chunk is published once, by compare-and-set, and never replaced while the
- * referent lives. Readers load it plainly: they see it whole (the zeroing of a new array comes
- * before its publication, and the load depends on the reference), or not yet, and then make one in
- * vain.
+ * <p>Memory ordering: a chunk is published by compare-and-set, and removed only by {@link
+ * #tryFold}. Readers load it plainly: they see it whole (the zeroing of a new array comes before
+ * its publication, and the load depends on the reference), or not yet, and then make one in vain.
  */
 public final class TableShadow extends IdentityEntry {
   public static final int CHUNK_BITS = 10;
@@ -30,6 +29,7 @@ public final class TableShadow extends IdentityEntry {
   public static final int SHORT_RANGE = 16;
 
   private static final long FIRST = Memory.offset(TableShadow.class, "first");
+
   private static final long SIDE = Memory.offset(TableShadow.class, "side");
   private static final long ATOMICS = Memory.offset(TableShadow.class, "atomics");
   private static final long RUNS = Memory.offset(TableShadow.class, "runs");
@@ -214,6 +214,11 @@ public final class TableShadow extends IdentityEntry {
     return age != AGELESS && age != ShadowTable.age();
   }
 
+  /** Returns true if this is the current shadow of an array or of a JDK object's structure. */
+  public boolean isOfArrayOrState() {
+    return (table == ShadowTable.ARRAYS || table == ShadowTable.STATES) && !isStale();
+  }
+
   /** Whether it is the shadow of an object, and not stale. */
   public boolean isOf(Object object) {
     return isFor(object) && !isStale();
@@ -283,20 +288,44 @@ public final class TableShadow extends IdentityEntry {
       return false;
     }
     long[] words = (long[]) newChunk(chunkSize(element >>> CHUNK_BITS));
-    for (int run = 0; run < runs.count(); run++) {
-      long written = runs.written(run);
-      long read = runs.read(run);
-      for (int i = wordIndex(runs.from(run)), last = wordIndex(runs.to(run) - 1);
-          i <= last;
-          i += 2) {
-        words[i] = written;
-        words[i + 1] = read;
-      }
-    }
+    runs.copyTo(words);
     return publish(element >>> CHUNK_BITS, words) == words;
   }
 
-  private int chunkSize(int number) {
+  /** Replaces an element's chunk by its packed words, if they are all of one thread. */
+  public boolean tryFold(int element, int thread, PackedWords packer) {
+    ElementRuns ranges = makeRuns(element);
+    ranges.lock();
+    try {
+      long[] words = words(element);
+      if (ranges.grants() != null && ranges.grants().of(thread).covers(true)) {
+        ranges.revokePermits();
+      }
+      if (words == null || !ranges.isEmpty()) {
+        return false;
+      }
+      ranges.open();
+      packer.clear();
+      if (!packer.add(words, Memory.LONGS, words.length / 2, thread)) {
+        return false;
+      }
+      ranges.fold(packer.toArray());
+      if (chunks == null) {
+        first = null;
+      } else {
+        chunks[element >>> CHUNK_BITS] = null;
+      }
+      if (table != null) {
+        table.grew(packer.size() - bytes(words.length / 2));
+      }
+      return true;
+    } finally {
+      ranges.unlock();
+    }
+  }
+
+  /** Returns the number of locations in a chunk. */
+  public int chunkSize(int number) {
     return OBJECTS ? 1 : Math.min(CHUNK, length - (number << CHUNK_BITS));
   }
 
@@ -351,17 +380,11 @@ public final class TableShadow extends IdentityEntry {
         : (ElementRuns) r;
   }
 
-  /**
-   * Returns true if a location's words are its whole history, apart from shared reads. The loads
-   * are plain, so the answer can miss a change that another thread is making at this moment.
-   */
+  /** Returns the permits of a location's chunk, or null if no thread has asked for one. */
   @ForceInline
-  public boolean seemsToHaveOnlyWords(int location) {
-    Object all = Memory.U.getReference(this, RUNS);
-    Object own = all instanceof ElementRuns[] many ? many[location >>> CHUNK_BITS] : all;
-    return (own == null || ((ElementRuns) own).seemsClosed())
-        && Memory.U.getReference(this, ATOMICS) == null
-        && !isStale();
+  public Grants grants(int location) {
+    ElementRuns ranges = runs(location);
+    return ranges == null ? null : ranges.grants();
   }
 
   /** The runs of the chunk that a location lies in, made now where there are none. */
@@ -423,6 +446,7 @@ public final class TableShadow extends IdentityEntry {
     }
     AtomicLocations made = new AtomicLocations();
     Object there = Memory.U.compareAndExchangeReference(this, ATOMICS, null, made);
+
     return there == null ? made : (AtomicLocations) there;
   }
 
@@ -470,13 +494,17 @@ public final class TableShadow extends IdentityEntry {
 
     if (chunks == null) {
       weight += first == null ? 0 : bytes(OBJECTS ? 1 : length);
-      return weight + (runs == null ? 0 : RUNS_WEIGHT);
+      return weight + weightOf(runs(0));
     }
     for (int i = 0; i < chunks.length; i++) {
-      weight += runs(i << CHUNK_BITS) == null ? 0 : RUNS_WEIGHT;
+      weight += weightOf(runs(i << CHUNK_BITS));
       weight += chunks[i] == null ? 0 : bytes(Math.min(CHUNK, length - (i << CHUNK_BITS)));
     }
     return weight;
+  }
+
+  private static long weightOf(ElementRuns ranges) {
+    return ranges == null ? 0 : RUNS_WEIGHT + ranges.foldedBytes();
   }
 
   /**
@@ -495,6 +523,12 @@ public final class TableShadow extends IdentityEntry {
   /** Threads may have the shadow in their caches still: it is emptied. */
   @Override
   protected void dispose() {
+    for (int i = 0; runs != null && i < (chunks == null ? 1 : chunks.length); i++) {
+      ElementRuns ranges = runs(i << CHUNK_BITS);
+      if (ranges != null) {
+        ranges.revokePermits();
+      }
+    }
     first = null;
     side = null;
     runs = null;

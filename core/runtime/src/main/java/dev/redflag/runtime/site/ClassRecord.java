@@ -27,6 +27,8 @@ public final class ClassRecord {
   /** Trait: the class receives the injected field for the sync object of an instance. */
   public static final int HAS_ENTRY_FIELD = 16;
 
+  private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();
+
   /** Binary name, with dots. */
   public final String name;
 
@@ -159,6 +161,11 @@ public final class ClassRecord {
    */
   public boolean needsInitialization() {
     return hasInitializer || inheritsInitializers;
+  }
+
+  /** Returns true for a class of a dependency, or of one of the JDK's libraries. */
+  public boolean isOfLibrary() {
+    return dependency || loader() == null || loader() == PLATFORM;
   }
 
   /** The defining loader: null for the boot loader, and where the loader is gone. */

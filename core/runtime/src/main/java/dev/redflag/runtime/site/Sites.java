@@ -90,6 +90,7 @@ public final class Sites {
       return 0;
     }
     SITES[page(number)][index(number)] = site;
+    SiteHeat.reset(number, site.owner());
     return number;
   }
 
@@ -155,7 +156,7 @@ public final class Sites {
     recycled++;
     REUSES[page(number)][index(number)]++;
     SiteBindings.reuse(number);
-    SiteHeat.set(number, 0);
+
     return number;
   }
 

@@ -6,6 +6,7 @@ import dev.redflag.runtime.clock.ReaderMark;
 import dev.redflag.runtime.clock.VectorClock;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.shadow.ArrayCache;
+import dev.redflag.runtime.shadow.Permit;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.sync.CellCache;
 import dev.redflag.runtime.sync.SyncCache;
@@ -129,6 +130,9 @@ public final class ThreadState {
 
   /** The thread's {@link HotState#grantedPasses}, or none while it holds reads back. */
   public long[] passes = EMPTY;
+
+  /** The thread's cache of its permits for chunks. */
+  public Permit[] permits = HotState.NO_PERMITS;
 
   /** The thread's last read of each frozen location, by its ticket. Writers read it too. */
   public long[] frozenReads = EMPTY;
@@ -477,6 +481,7 @@ public final class ThreadState {
         epochUsed = false;
       } else {
         epochUsed = false;
+        permits = HotState.NO_PERMITS;
         Threads.renumber(this);
       }
     }

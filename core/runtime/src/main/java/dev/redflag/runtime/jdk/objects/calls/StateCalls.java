@@ -3,6 +3,7 @@ package dev.redflag.runtime.jdk.objects.calls;
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.jdk.objects.StateAccess;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
@@ -14,8 +15,6 @@ import dev.redflag.runtime.jdk.objects.effects.SiteEffects;
 import dev.redflag.runtime.jdk.objects.effects.StateEffect;
 import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
-import dev.redflag.runtime.jdk.objects.locations.StateOwners;
-import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
@@ -78,7 +77,7 @@ public final class StateCalls {
     if (call.skippable() && t.ignoresHistory()) {
       return true;
     }
-    if (!call.inPlace()) {
+    if (!call.inPlace() || HotSites.isEligible(site)) {
       return call.way() == CallEffect.Way.NONE;
     }
     Object owner = call.through() < 0 ? receiver : Memory.U.getReference(receiver, call.through());
@@ -131,22 +130,12 @@ public final class StateCalls {
   /** The most frequent case: an unconditional access to the receiver's own state. */
   private static void checkOwner(ThreadState t, Object o, CallEffect call, int index, int site) {
     String name = call.effect().reported();
-    Object owner = StateOwners.of(o);
-    if (StateShadows.trySkip(t, owner)) {
-      return;
-    }
-    boolean writesStructure = call.way() == CallEffect.Way.WRITE;
-    TableShadow state = StateShadows.recordOrFind(t, owner, writesStructure, site);
-    if (state != null) {
-      StateChecks.check(t, state, 0, name, writesStructure, site);
-    }
+
+    StateChecks.checkStructure(t, o, name, call.way() == CallEffect.Way.WRITE, site);
     if (call.ofElement() && index >= 0 && index < Memory.U.getInt(o, call.size())) {
       Object array = Memory.U.getReference(o, call.through());
       boolean write = call.way() == CallEffect.Way.WRITE_ELEMENT;
-      TableShadow elements = StateShadows.recordOrFind(t, array, index, index + 1, 1, write, site);
-      if (elements != null && index < elements.length()) { // the array may have been replaced
-        StateChecks.check(t, elements, index, name, write, site);
-      }
+      StateChecks.checkElements(t, array, name, write, index, index + 1, site);
     }
   }
 

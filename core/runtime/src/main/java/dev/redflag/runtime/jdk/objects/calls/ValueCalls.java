@@ -2,6 +2,8 @@ package dev.redflag.runtime.jdk.objects.calls;
 
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
+import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.PermitCache;
 import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.jdk.objects.Outcome;
 import dev.redflag.runtime.jdk.objects.StateKind;
@@ -71,7 +73,7 @@ public final class ValueCalls {
     if (call == null || !call.isOf(receiver.getClass(), number)) {
       return false;
     }
-    if (!call.inPlace()) {
+    if (!call.inPlace() || HotSites.isEligible(site)) {
       return call.way() == CallEffect.Way.NONE;
     }
     TableShadow state = t.arrays.cached(receiver);
@@ -127,17 +129,21 @@ public final class ValueCalls {
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    if (StateShadows.trySkip(t, map)) {
+    boolean isPermitted = HotSites.ON && PermitCache.tryRecord(t, map, 0, site, false);
+    if (!isPermitted && StateShadows.trySkip(t, map)) {
       return;
     }
-    TableShadow state = StateShadows.recordOrFind(t, map, false, site);
+    TableShadow state =
+        isPermitted ? t.arrays.stateOf(map) : StateShadows.recordOrFind(t, map, false, site);
     if (state == null) {
       if (!YoungCells.isWrittenNow(t, map)) {
         MapValues.checkValue(t, map, MapPlaces.of(map, key), key, false, site);
       }
       return;
     }
-    StateChecks.check(t, state, 0, effect.reported(), false, site);
+    if (!isPermitted && !StateChecks.tryComplete(t, map, 0, site, false)) {
+      StateChecks.check(t, state, 0, effect.reported(), false, site);
+    }
     if (!MapValues.isCovered(t, state)) {
       long place = MapPlaces.of(map, key);
       if (place != MapPlaces.NONE) {

@@ -7,12 +7,15 @@ import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.PermitCache;
+import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.thread.ThreadState;
 import jdk.internal.vm.annotation.DontInline;
+import jdk.internal.vm.annotation.ForceInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,10 +66,23 @@ public final class StateChecks {
     return NAMES || t.heldReads != null;
   }
 
+  /** Completes an access of a dependency that is a repetition or the owner's. */
+  @ForceInline
+  public static boolean tryComplete(
+      ThreadState t, Object holder, int location, int site, boolean write) {
+    return HotSites.isEligible(site)
+        && t.jdk.doubtOfReads == null
+        && (PermitCache.tryRecord(t, holder, location, site, write)
+            || HotLocations.tryComplete(t, holder, location, site, write));
+  }
+
   /** Checks an access to the structure of an object. A set shares the structure of its map. */
   public static void checkStructure(
       ThreadState t, Object owner, String name, boolean write, int site) {
     Object holder = StateOwners.of(owner);
+    if (tryComplete(t, holder, 0, site, write)) {
+      return;
+    }
     TableShadow state =
         StateShadows.trySkip(t, holder) ? null : StateShadows.recordOrFind(t, holder, write, site);
     if (state != null) {
@@ -77,6 +93,7 @@ public final class StateChecks {
   /** Checks an access to one location of a shadow, and reports a race under the given name. */
   public static void check(
       ThreadState t, TableShadow shadow, int location, String name, boolean write, int site) {
+
     nameIfNeeded(t, shadow, name);
     int added = t.history.added();
     if (recordAccess(t, shadow, location, write, site)) {
@@ -105,7 +122,10 @@ public final class StateChecks {
       int from,
       int to,
       int site) {
-    if (array == null || from >= to || StateShadows.trySkip(t, array)) {
+    if (array == null
+        || from >= to
+        || (to - from == 1 && tryComplete(t, array, from, site, write))
+        || StateShadows.trySkip(t, array)) {
       return;
     }
     TableShadow shadow = StateShadows.recordOrFind(t, array, from, to, 1, write, site);
@@ -178,7 +198,11 @@ public final class StateChecks {
   /** Records an access, and returns true if it races. The caller must then report the race. */
   public static boolean recordAccess(
       ThreadState t, TableShadow shadow, int location, boolean write, int site) {
-    if (isRedundant(t, shadow, location, write) || !recordSlow(t, shadow, location, write, site)) {
+    if (isRedundant(t, shadow, location, write)
+        || (HotSites.ON
+            && t.jdk.doubtOfReads == null
+            && Permits.tryRecord(t, shadow, location, site, write))
+        || !recordSlow(t, shadow, location, write, site)) {
       return false;
     }
     String doubt = t.jdk.doubtOfReads != null ? t.jdk.doubtOfReads : t.prior.doubt;
@@ -197,7 +221,8 @@ public final class StateChecks {
       ThreadState t, TableShadow shadow, int location, boolean write, int site) {
     if (HotSites.isHot(site)
         && t.jdk.doubtOfReads == null
-        && FAST_PATH.tryRecordOwnElement(t, shadow, location, site, write)) {
+        && (HotLocations.tryComplete(t, shadow, location, site, write)
+            || FAST_PATH.tryRecordOwnElement(t, shadow, location, site, write))) {
       return false;
     }
     if (!shadow.findsRoom(location)) {
