@@ -370,6 +370,78 @@ public class LateRaces {
     }
   }
 
+  static class SharedTable {
+    static void read(int[] table, int at) {
+      Turns.keep(table[at]);
+    }
+
+    /** Both readers have permits. Only the last read of one element races with the write. */
+    static void run() throws Exception {
+      int[] table = new int[1_500];
+      CountDownLatch done = new CountDownLatch(2);
+      Step reader =
+          () -> {
+            for (int i = 0; i < HOT; i++) {
+              read(table, i % table.length);
+              tick();
+            }
+            done.countDown();
+            read(table, 1_200);
+          };
+      Thread one = at(0, reader);
+      Thread other = at(1, reader);
+      done.await();
+      Turns.await(2);
+      table[1_199] = 1;
+      table[1_200] = 1;
+      one.join();
+      other.join();
+    }
+  }
+
+  static class FormerOwner {
+    static void fill(int[] values, int at) {
+      values[at] = 1;
+    }
+
+    /** The owner goes on after an ordered thread has taken its permit away. */
+    static void run() throws Exception {
+      int[] shared = new int[600];
+      for (int i = 0; i < HOT; i++) {
+        fill(shared, i % shared.length);
+      }
+      Thread other = at(0, () -> Turns.keep(shared[7]));
+      Turns.await(1);
+      fill(shared, 6);
+      fill(shared, 7);
+      other.join();
+    }
+  }
+
+  static class FoldedChunk {
+    static void fill(byte[] bytes, int at) {
+      bytes[at] = 1;
+    }
+
+    /** The shared array's words are folded, and keep which elements were written. */
+    static void run() throws Exception {
+      for (int i = 0; i < HOT; i++) {
+        fill(new byte[4], 1);
+      }
+      byte[] shared = new byte[3_000];
+      inTurn(
+          () -> {
+            for (int i = 0; i < 100; i++) {
+              fill(i == 10 ? shared : new byte[3_000], 2_500);
+            }
+          },
+          () -> {
+            Turns.keep(shared[2_499]);
+            Turns.keep(shared[2_500]);
+          });
+    }
+  }
+
   static class OtherObject {
     int limit = 5;
 

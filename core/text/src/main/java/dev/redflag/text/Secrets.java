@@ -148,7 +148,10 @@ public final class Secrets {
         && !name.contains(value)
         && !(file.isAbsolute() && file.exists())) {
       names.putIfAbsent(value, name);
-      names.putIfAbsent(URLEncoder.encode(value, StandardCharsets.UTF_8), name);
+      String inQuery = URLEncoder.encode(value, StandardCharsets.UTF_8);
+      names.putIfAbsent(inQuery, name);
+      names.putIfAbsent(inQuery.replace("+", "%20"), name);
+      names.putIfAbsent(inQuery.replace("+", "%20").replace("%7E", "~").replace("*", "%2A"), name);
     }
   }
 

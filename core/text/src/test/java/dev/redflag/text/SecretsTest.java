@@ -52,6 +52,8 @@ class SecretsTest {
   void aSecretIsHiddenInTheFormThatAUrlGivesIt() {
     assertThat(hide("TOKEN", "MADE-UP&1/2", "/login?p=MADE-UP%261%2F2 MADE-UP&1/2"))
         .isEqualTo("/login?p=${TOKEN} ${TOKEN}");
+    assertThat(hide("TOKEN", "MADE UP~1*2", "MADE+UP%7E1*2 MADE%20UP%7E1*2 MADE%20UP~1%2A2"))
+        .isEqualTo("${TOKEN} ${TOKEN} ${TOKEN}");
   }
 
   @Test

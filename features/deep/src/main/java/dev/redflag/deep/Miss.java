@@ -14,7 +14,7 @@ enum Miss {
       "Races until then count. Look for a concurrency bug, or give each run of a test its own data."),
   ON_SHARED_MOCK(
       "they failed on a mock that both twins had used",
-      "Races until then count. Such a failure shows no bug."),
+      "Races until then count. Such a failure is not reported, because sharing the mock can cause it."),
   NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
   FAILED_AFTER_REHEARSAL(
       "they failed after a rehearsal",

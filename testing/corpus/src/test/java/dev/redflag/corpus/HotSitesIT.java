@@ -37,6 +37,9 @@ class HotSitesIT {
           "LockedList",
           "NewArray",
           "ReadMostly",
+          "SharedTable",
+          "FormerOwner",
+          "FoldedChunk",
           "Recurring",
           "Collected",
           "ListUnderOtherLock",
@@ -144,6 +147,17 @@ class HotSitesIT {
   }
 
   @Test
+  void busyChunksGetPermitsAndFreshOnesAreFolded() throws IOException {
+    List<String> cases = List.of("SharedTable", "FormerOwner", "FoldedChunk");
+    Result result = run(ForkedJvm.of(Jdk.running()), "library.jar", cases, "stats=true");
+
+    assertProved(result.findings(), cases);
+    assertThat(result.console())
+        .containsPattern("accesses under a cached permit: [1-9]\\d{4}")
+        .containsPattern("chunks of long arrays folded: [1-9]");
+  }
+
+  @Test
   void anObjectThatLivesLongMovesToTheTable() throws IOException {
     Result result =
         run(ForkedJvm.of(Jdk.running()), "library.jar", List.of("LongLived"), "stats=true");
@@ -178,6 +192,8 @@ class HotSitesIT {
             List.of(
                 "Collected",
                 "LongLived",
+                "SharedTable",
+                "FormerOwner",
                 "LockedList",
                 "ListUnderOtherLock",
                 "ArrayUnderOtherLock"));

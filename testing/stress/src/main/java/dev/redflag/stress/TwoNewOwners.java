@@ -20,6 +20,10 @@ public class TwoNewOwners {
   private final ThreadState other = HotAccesses.thread(2);
   private final long[] words = new long[2];
 
+  public TwoNewOwners() {
+    HotAccesses.heat();
+  }
+
   @Actor
   public void first(ZZ_Result result) {
     result.r1 = HotAccesses.owned(one, words, true);

@@ -7,8 +7,6 @@ import dev.redflag.runtime.detector.Capability;
 import dev.redflag.runtime.detector.FastPath;
 import dev.redflag.runtime.detector.HappensBeforeDetector;
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.OwnerStores;
-import dev.redflag.runtime.hot.Passes;
 import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.mode.fast.SharedSites;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * FastTrack (Flanagan and Freund, PLDI 2009). It is precise: it reports a variable if and only if
- * the run has a race on it, within the two limits of {@link HotSites}.
+ * the run has a race on it, within the limit of {@link HotSites}.
  *
  * <p>The algorithm is in {@link FastTrackRules}. This class sends each access to the cheapest path
  * that can handle it:
@@ -106,10 +104,8 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   @ForceInline
-  public boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
-    return Passes.has(t, site)
-        && !FastTrackAtomics.mayExist(target, site)
-        && OwnerStores.tryRecord(t, target, slot, site, write);
+  public boolean hasOnlyWords(Object target, int site) {
+    return !FastTrackAtomics.mayExist(target, site);
   }
 
   @Override
@@ -133,6 +129,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   public void end(ThreadState t, SyncObject ended) {
+    SecondLooks.onEnd(t);
     HotSites.onThreadEnd(t);
     super.end(t, ended);
   }
@@ -180,7 +177,17 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
         && firstWrite(t, base, slot, side, site, w, Memory.U.getLong(base, Slot.readOffset(slot)));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean firstRead(
+      ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
+    boolean race = recordRead(t, base, slot, side, site, w, r);
+    if (!race && base == side && t.heldReads == null && !ExcusedSites.contains(site)) {
+      SecondLooks.add(t, base, slot, site, false, w, r);
+    }
+    return race;
+  }
+
+  private boolean recordRead(
       ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
     if (Settings.FAST_MODE) {
       SharedSites.noteRead(t, site, w);
@@ -198,7 +205,17 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     return readSlow(t, base, slot, side, site);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean firstWrite(
+      ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
+    boolean race = recordWrite(t, base, slot, side, site, w, r);
+    if (!race && base == side && t.heldReads == null && !ExcusedSites.contains(site)) {
+      SecondLooks.add(t, base, slot, site, true, w, r);
+    }
+    return race;
+  }
+
+  private boolean recordWrite(
       ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
     if (Settings.FAST_MODE) {
       SharedSites.noteWrite(t, site, w, r);

@@ -41,6 +41,8 @@ final class OwnerAccesses {
     }
     if (Memory.U.getLongVolatile(target, other) == otherWord
         && !FastTrackAtomics.mayExist(target, site)) {
+      SecondLooks.add(
+          t, target, slot, site, write, write ? previous : otherWord, write ? otherWord : previous);
       return true;
     }
     undo(t, target, changed, previous, site);

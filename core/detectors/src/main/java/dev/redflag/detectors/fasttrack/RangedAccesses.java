@@ -7,6 +7,7 @@ import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.AtomicLocations;
 import dev.redflag.runtime.shadow.ElementRuns;
+import dev.redflag.runtime.shadow.Grants;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.Slot;
 import dev.redflag.runtime.shadow.TableShadow;
@@ -209,8 +210,9 @@ final class RangedAccesses {
       ranges.open();
       try {
         range.unfold(i);
-        if (write || (ranges.grants() != null && ranges.grants().isExclusive())) {
-          ranges.revokePermits(); // A run would hide the words that the owner stores.
+        Grants grants = ranges.grants();
+        if (grants != null && (write || grants.isExclusive())) {
+          grants.revoke(t.number); // A run would hide the words that the owner stores.
         }
         // An element with a history beside its words must be checked singly.
         AtomicLocations beside = shadow.atomics();

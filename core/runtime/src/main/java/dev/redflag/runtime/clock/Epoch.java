@@ -32,6 +32,9 @@ public final class Epoch {
   /** Selects the epoch of a word. */
   public static final long MASK = (1L << SITE_SHIFT) - 1;
 
+  /** Selects the thread of a word. */
+  public static final long THREAD_MASK = MASK - MAX_CLOCK;
+
   /** Read word of a location whose readers are in a set of reads; with {@link ReaderMark}s. */
   public static final long SHARED = 1L << SITE_SHIFT - 1;
 

@@ -84,8 +84,11 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
-  /** Like {@link #tryRecordOwnField}, for the owner of a field at a hot site. */
-  default boolean tryStoreField(ThreadState t, Object target, long slot, int site, boolean write) {
+  /**
+   * Returns true if the words of an object's fields are their whole history, apart from shared
+   * reads.
+   */
+  default boolean hasOnlyWords(Object target, int site) {
     return false;
   }
 

@@ -6,6 +6,7 @@ import dev.redflag.runtime.shadow.IdentityTable;
 import dev.redflag.runtime.shadow.Sweeper;
 import dev.redflag.runtime.thread.ThreadState;
 import java.lang.ref.SoftReference;
+import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class OpaqueKeys extends IdentityEntry {
   }
 
   /** Records the key of an access that the detector is about to record. */
+  @DontInline
   public static void record(ThreadState t, Object map, int site, Object key) {
     TABLE.get(map).add(new Use(t.number, site, new SoftReference<>(key)));
   }

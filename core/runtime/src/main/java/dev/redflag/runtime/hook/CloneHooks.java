@@ -4,6 +4,7 @@ import static dev.redflag.runtime.hook.AccessChecks.DETECTOR;
 import static dev.redflag.runtime.hook.AccessChecks.ON;
 
 import dev.redflag.runtime.config.ShadowLayout;
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
 import dev.redflag.runtime.race.Races;
@@ -35,6 +36,7 @@ public final class CloneHooks {
     }
     try {
       ThreadState t = Threads.current();
+      HotSites.use(site);
       for (Class<?> c = original.getClass(); c != null; c = c.getSuperclass()) {
         ClassRecord record = ClassRecords.classRecord(c);
         if (record != null) {

@@ -156,7 +156,11 @@ public final class ElementHooks {
       if (shadow != null && trySkipRepetition(t, shadow, index, write)) {
         return;
       }
-      if (shadow != null && tryRecordOwn(shadow, index, site, t, write)) {
+      if (shadow != null
+          && LoneThread.isFarOff(t)
+          && !t.inRuntime
+          && !FAST_PATH.ignores(site, write)
+          && tryRecordOwn(shadow, index, site, t, write)) {
         return;
       }
       findAndCheck(array, index, site, t, moment);
@@ -168,10 +172,7 @@ public final class ElementHooks {
   @DontInline
   private static boolean tryRecordOwn(
       TableShadow shadow, int index, int site, ThreadState t, boolean write) {
-    return LoneThread.isFarOff(t)
-        && !t.inRuntime
-        && !FAST_PATH.ignores(site, write)
-        && FAST_PATH.tryRecordOwnElement(t, shadow, index, site, write);
+    return FAST_PATH.tryRecordOwnElement(t, shadow, index, site, write);
   }
 
   @DontInline
@@ -183,8 +184,10 @@ public final class ElementHooks {
     }
     TableShadow shadow = StateShadows.recordOrFind(t, array, index, index + 1, 1, write, site);
     if (shadow != null
-        && !trySkipRepetition(t, shadow, index, write)
-        && !FAST_PATH.tryRecordOwnElement(t, shadow, index, site, write)) {
+        && !(HotSites.isEligible(site)
+            ? FAST_PATH.isRedundantAccess(t, shadow, index, write)
+            : trySkipRepetition(t, shadow, index, write))
+        && !tryRecordOwn(shadow, index, site, t, write)) {
       checkInFull(array, shadow, index, t, site, moment);
     }
   }

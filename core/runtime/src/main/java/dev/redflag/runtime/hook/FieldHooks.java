@@ -11,6 +11,8 @@ import static dev.redflag.runtime.hook.AccessChecks.thread;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.hot.HotSites;
+import dev.redflag.runtime.hot.OwnerStores;
+import dev.redflag.runtime.hot.Passes;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.DroppedChecks;
@@ -61,7 +63,7 @@ public final class FieldHooks {
     if (EPOCHS
         ? !t.skipsRead(written, read)
         : ON && !(WORDS && FAST_PATH.isRedundantRead(t, written, read))) {
-      frozenOrFirstRead(target, SiteBindings.slot(site), read, t, site);
+      ownOrFirstRead(target, SiteBindings.readOffset(site), written, read, t, site);
     }
   }
 
@@ -188,14 +190,26 @@ public final class FieldHooks {
     }
   }
 
-  /** Checks a read that the inlined test has not recognized, which may be a frozen one. */
+  /**
+   * Checks a read that the inlined test has not recognized.
+   *
+   * @param offset the position of the read word, which is a constant in the caller's compiled code
+   */
   @DontInline
-  private static void frozenOrFirstRead(
-      Object target, long slot, long read, ThreadState t, int site) {
-    if (!(EPOCHS && t.hasReadFrozen(read))
-        && (slot <= 0 || !tryComplete(t, target, slot, site, false))) {
-      checkRead(target, t, site);
+  private static void ownOrFirstRead(
+      Object target, long offset, long written, long read, ThreadState t, int site) {
+    if (!(EPOCHS
+            && offset > 0
+            && mayStore(t, target, site)
+            && OwnerStores.tryRecordRead(t, target, offset, written, read, site))
+        && !(EPOCHS && t.hasReadFrozen(read))) {
+      firstRead(target, SiteBindings.slot(site), t, site);
     }
+  }
+
+  @ForceInline
+  private static boolean mayStore(ThreadState t, Object target, int site) {
+    return HotSites.ON && Passes.has(t, site) && FAST_PATH.hasOnlyWords(target, site);
   }
 
   /** Checks a read that is not redundant. The slot is a constant in the caller's compiled code. */
@@ -221,7 +235,7 @@ public final class FieldHooks {
       return FAST_PATH.isRedundantField(t, target, slot, write)
           || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
     }
-    return (HotSites.ON && FAST_PATH.tryStoreField(t, target, slot, site, write))
+    return (mayStore(t, target, site) && OwnerStores.tryRecord(t, target, slot, site, write))
         || AccessChecks.trySkip(t, target, slot)
         || FAST_PATH.tryRecordOwnField(t, target, slot, site, write);
   }

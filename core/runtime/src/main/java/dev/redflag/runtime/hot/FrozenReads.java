@@ -133,8 +133,12 @@ public final class FrozenReads {
     }
   }
 
-  /** Returns the reads that the planes hold of a frozen location. Some may be empty. */
+  /**
+   * Returns the reads that the planes hold of a frozen location, which the caller has locked. Some
+   * may be empty.
+   */
   public static long[] readsOf(long r) {
+    Memory.awaitPlainStores();
     return FrozenPlanes.entries(FrozenWord.ticket(r));
   }
 

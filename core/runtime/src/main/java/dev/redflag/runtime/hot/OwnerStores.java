@@ -18,6 +18,22 @@ public final class OwnerStores {
   private OwnerStores() {}
 
   /**
+   * Records a read that is no repetition, in the commonest case: the thread has a pass, and has
+   * made both earlier accesses. The field has no history beside its words.
+   */
+  @ForceInline
+  public static boolean tryRecordRead(
+      ThreadState t, Object base, long readOffset, long w, long r, int site) {
+    long epoch = t.epoch;
+    if ((((w ^ epoch) | (r ^ epoch)) & Epoch.THREAD_MASK) != 0 || r == Epoch.NONE) {
+      return false;
+    }
+    t.epochUsed = true;
+    Memory.U.putLong(base, readOffset, Epoch.at(epoch, site));
+    return true;
+  }
+
+  /**
    * Records an access that is no repetition, by this rule or as a frozen read. The thread has a
    * pass, and the field has no history beside its words and its readers.
    *

@@ -40,12 +40,10 @@ public final class Permits {
 
   private Permits() {}
 
-  /** Records an access under a permit that the thread already has, without caching that. */
+  /** Returns true if the thread has read a location under its permit, in its present epoch. */
   @ForceInline
-  public static boolean tryRecord(
-      ThreadState t, TableShadow shadow, int location, int site, boolean write) {
-    return Passes.has(t, site)
-        && held(t, shadow.grants(location)).tryStore(location, Epoch.at(t.useEpoch(), site), write);
+  public static boolean hasRead(ThreadState t, TableShadow shadow, int location) {
+    return HotSites.ON && t.isPresent(held(t, shadow.grants(location)).lastRead(location));
   }
 
   @ForceInline
@@ -75,7 +73,7 @@ public final class Permits {
       int end = Math.min(to - 1, i | (TableShadow.CHUNK - 1)) + 1;
       int step = Math.min(stride, TableShadow.CHUNK);
       int count = stride == 1 ? end - i : (end - i - 1) / step + 1;
-      Permit permit = find(t, shadow, i, count, write);
+      Permit permit = find(t, shadow, i, (count + 3) / 4, write);
       if (!permit.covers(write)
           || !permit.tryFill(i, end, step, Epoch.at(t.useEpoch(), site), write)) {
         break;
@@ -91,7 +89,10 @@ public final class Permits {
     return i;
   }
 
-  /** Returns the thread's permit for a chunk. If it has none, it counts the accesses. */
+  /**
+   * Returns the thread's permit for a chunk. If it has none, it counts the accesses. Those of a
+   * range count less, because they are cheaper.
+   */
   @ForceInline
   private static Permit find(
       ThreadState t, TableShadow shadow, int location, int accesses, boolean write) {
@@ -128,7 +129,7 @@ public final class Permits {
   /** Gives a thread the permit that a chunk's history allows, which may be {@link Permit#NONE}. */
   @DontInline
   @ReservedStackAccess
-  static Permit grant(ThreadState t, TableShadow shadow, int location, boolean write) {
+  public static Permit grant(ThreadState t, TableShadow shadow, int location, boolean write) {
     if (t.number > Grants.MAX_THREAD
         || t.heldReads != null
         || shadow.hasRaced
@@ -169,13 +170,13 @@ public final class Permits {
       boolean isFirst,
       boolean write) {
     if (isFirst && areKnown(t, words, 1)) {
-      return showsProject(t, words) ? Permit.NONE : new Permit(location, words, true);
+      return new Permit(location, words, true);
     } else if (write || !areKnown(t, words, 2) || !tryShare(shadow, words, location)) {
       return Permit.NONE;
     }
     int last = (location & -TableShadow.CHUNK) + words.length / 2 - 1;
     long[] plane = shadow.makeReadPlanes().get(t.number).wordsUpTo(last);
-    return showsProject(t, plane) ? Permit.NONE : new Permit(location, plane, false);
+    return areKnown(t, plane, 1) ? new Permit(location, plane, false) : Permit.NONE;
   }
 
   /**
@@ -190,36 +191,29 @@ public final class Permits {
     if (grants == null) {
       return;
     } else if (t != null && !HotSites.isEligible(site) && held(t, grants).covers(false)) {
-      grants.revoke();
+      grants.revoke(t.number);
     }
     grants.revokeFor(t == null ? -1 : t.number, write);
   }
 
-  /** Returns true if a permit would let a dependency hide an access by the project's code. */
-  private static boolean showsProject(ThreadState t, long[] words) {
-    long ofDependency = Epoch.NONE;
-    for (long word : words) {
-      if (t.isPresent(word) && word != ofDependency) {
-        if (!HotSites.isEligible(Epoch.site(word))) {
-          return true;
-        }
-        ofDependency = word;
-      }
-    }
-    return false;
-  }
-
-  /** Returns true if some words happen before a thread. No shared or locked word does. */
+  /**
+   * Returns true if some words happen before a thread, and a permit would hide no access by the
+   * project's code in the present epoch. No shared or locked word happens before a thread.
+   */
   private static boolean areKnown(ThreadState t, long[] words, int step) {
     long known = Epoch.NONE;
+    long previous = Epoch.NONE;
     for (int i = 0; i < words.length; i += step) {
       long word = words[i];
-      if (!OwnerStores.isOwn(t, word) && !Epoch.same(word, known)) {
-        if (Epoch.isShared(word) || !t.knows(word)) {
-          return false;
-        }
-        known = word;
+      if (word == known || word == previous || word == Epoch.NONE) {
+        continue;
+      } else if (Epoch.isShared(word)
+          || !t.knows(word)
+          || (t.isPresent(word) && !HotSites.isEligible(Epoch.site(word)))) {
+        return false;
       }
+      previous = known;
+      known = word;
     }
     return true;
   }

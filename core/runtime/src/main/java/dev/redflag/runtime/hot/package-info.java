@@ -1,10 +1,12 @@
 /**
  * Cheaper rules of FastTrack for the {@linkplain dev.redflag.runtime.hot.HotSites hot sites} of
- * dependencies. Each rule records the word that FastTrack would record, for the same location.
+ * dependencies. Each rule records the epoch that FastTrack would record, for the same location.
  *
  * <ol>
- *   <li>{@link dev.redflag.runtime.hot.OwnerStores}: the thread that has made a location's latest
+ *   <li>{@link dev.redflag.runtime.hot.OwnerStores}: the thread that has made a field's latest
  *       access records the next one with a plain store.
+ *   <li>{@link dev.redflag.runtime.hot.Permits}: a thread records its accesses to a chunk of an
+ *       array, or to a JDK object, without looking at the words.
  *   <li>{@link dev.redflag.runtime.hot.YoungCells}: a young array or JDK object has its words in
  *       cells instead of a table entry.
  *   <li>{@link dev.redflag.runtime.hot.FrozenReads}: the reads of a variable that is no longer
@@ -13,8 +15,9 @@
  *
  * <h2>No false race is reported</h2>
  *
- * <p>An object's header identifies its cells, and no cell number is used twice. A lost update can
- * remove a word, but never adds one.
+ * <p>An object's header identifies its cells or its permits. No cell number is used twice, and a
+ * permit is cached only under a header that no other live object has. A lost update can remove a
+ * word, but never adds one.
  *
  * <h2>No race is lost, with one exception</h2>
  *
@@ -29,9 +32,15 @@
  * {@link dev.redflag.runtime.hot.Lap} keeps those until a phantom reference shows that the object
  * is dead. So a history lives as long as its object.
  *
- * <p>The exception is that an owner's store and a frozen read use no fence. If another thread's
- * first access overlaps such a store in time, the two can miss each other. Two threads of which
- * neither is the owner cannot, because each looks at the other word again after a compare-and-set.
+ * <p>Granting a permit and {@linkplain dev.redflag.runtime.hot.FreshChunks folding} a chunk are
+ * exact too. Both open the chunk's runs before they read the words, and a thread that has recorded
+ * an access meanwhile sees the new state and repeats it under the lock.
+ *
+ * <p>The exception is that the stores of rules 1, 2 and 4 use no fence, so one can become visible
+ * after another thread's check. A thread that revokes a permit or writes a frozen variable
+ * therefore waits for such stores, and a field's new owner looks at the words a second time. A
+ * store that comes later still is missed. Two threads of which neither is the owner cannot miss
+ * each other, because each looks at the other word again after a compare-and-set.
  */
 @NullMarked
 package dev.redflag.runtime.hot;

@@ -51,6 +51,9 @@ public final class Memory {
   /** Whether {@link #peekHash} distinguishes objects. Experimental JVM flags can prevent that. */
   public static final boolean HAS_RANDOM_HASHES = probeHashes();
 
+  /** Longer than a processor needs to fetch a cache line from another one. */
+  private static final long STORE_NANOS = 500;
+
   private static volatile int stolen;
 
   private Memory() {}
@@ -157,6 +160,18 @@ public final class Memory {
   /** How many short locks were taken from holders that had died. */
   public static int stolen() {
     return stolen;
+  }
+
+  /**
+   * Waits for the plain stores that other running threads have already decided on. A thread that
+   * loses its processor just then stores later.
+   */
+  public static void awaitPlainStores() {
+    U.fullFence();
+    long start = System.nanoTime();
+    while (System.nanoTime() - start < STORE_NANOS) {
+      Thread.onSpinWait();
+    }
   }
 
   /**

@@ -155,14 +155,6 @@ public final class ElementRuns {
     return grants;
   }
 
-  /** Revokes all permits of the chunk. */
-  public void revokePermits() {
-    Grants all = grants;
-    if (all != null) {
-      all.revoke();
-    }
-  }
-
   /** Returns true if the whole chunk has its history here, in packed form. */
   public boolean isFolded() {
     return folded != null;

@@ -64,24 +64,34 @@ public final class Grants {
   /** Revokes the permits, unless they allow a thread to record an access in the ordinary way. */
   public void revokeFor(int thread, boolean write) {
     if (isExclusive() ? owner != thread : write) {
-      revoke();
+      revoke(thread);
     }
   }
 
-  /** Revokes all permits. The caller then sees each word that is not being stored right now. */
-  public void revoke() {
-    @Nullable Permit[] all = permits;
-    if (all.length == 0) {
-      return;
+  /**
+   * Revokes all permits, and waits for the stores that other threads are making under them.
+   *
+   * @param thread the id of the caller's thread, or a negative number
+   */
+  public void revoke(int thread) {
+    boolean isOwn = isExclusive() && owner == thread;
+    if (!isEmpty()) {
+      dispose();
+      refuse();
+      if (!isOwn) {
+        Memory.awaitPlainStores();
+      }
     }
-    for (Permit permit : all) {
+  }
+
+  /** Revokes all permits of a chunk whose words no longer matter. It needs no lock. */
+  void dispose() {
+    for (Permit permit : permits) {
       if (permit != null) {
         permit.revoke();
       }
     }
     permits = NO_PERMITS;
     owner = NOBODY;
-    refuse();
-    Memory.U.fullFence();
   }
 }

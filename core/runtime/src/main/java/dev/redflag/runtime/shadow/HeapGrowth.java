@@ -19,6 +19,14 @@ public final class HeapGrowth {
   /** The allowance as a multiple of the live data. HotSpot shrinks the heap to 3.3 times that. */
   private static final int HEADROOM = 5;
 
+  /**
+   * Under load, the allowance grows while full collections take more than one part in this many.
+   */
+  private static final int LOAD_TIME_SHARE = 100;
+
+  /** It grows up to one part in this many of the largest heap. */
+  private static final int LOAD_HEAP_SHARE = 4;
+
   /** Full collections may take one part in this many of the elapsed time. */
   private static final int TIME_SHARE = 20;
 
@@ -38,6 +46,7 @@ public final class HeapGrowth {
 
   private final Heap heap;
   private long allowance;
+  private long leastAllowance = MIN_ALLOWANCE;
   private long shadowsAtCollection;
   private long lastEndNanos;
   private long lastDurationNanos;
@@ -59,7 +68,7 @@ public final class HeapGrowth {
    * @param shadowsCreated the bytes of all table entries that were ever created
    */
   public void check(long shadowsCreated) {
-    check(shadowsCreated, 1);
+    check(shadowsCreated, 1, false);
   }
 
   /**
@@ -69,25 +78,43 @@ public final class HeapGrowth {
    * @param shadowsCreated the bytes of all table entries that were ever created
    */
   public void checkDuringTest(long shadowsCreated) {
-    check(shadowsCreated, EXCESS_DURING_TEST);
+    check(shadowsCreated, EXCESS_DURING_TEST, false);
   }
 
-  private void check(long shadowsCreated, int excess) {
+  /**
+   * Collects the heap of a program without tests. If the collector soon regrows it, the program is
+   * under load and gets a larger allowance, because shrinking the heap again would only cost time.
+   *
+   * @param shadowsCreated the bytes of all table entries that were ever created
+   */
+  public void checkWithoutTests(long shadowsCreated) {
+    check(shadowsCreated, 1, true);
+  }
+
+  private void check(long shadowsCreated, int excess, boolean yields) {
     if (Memory.U.compareAndSetInt(this, CHECKING, 0, 1)) {
       try {
-        checkAlone(shadowsCreated, excess);
+        checkAlone(shadowsCreated, excess, yields);
       } finally {
         checking = 0;
       }
     }
   }
 
-  private void checkAlone(long shadowsCreated, int excess) {
+  private void checkAlone(long shadowsCreated, int excess, boolean yields) {
     long start = heap.nanos();
     int share = heap.committed() / 2 >= allowance ? URGENT_TIME_SHARE : TIME_SHARE;
     boolean isDue = start - lastEndNanos >= (share - 1) * lastDurationNanos;
     boolean causedByShadows = shadowsCreated - shadowsAtCollection >= heap.committed() / 16;
     if (heap.committed() / excess <= allowance || !causedByShadows || !isDue) {
+      return;
+    }
+    long larger = Math.min(2 * allowance, heap.max() / LOAD_HEAP_SHARE);
+    if (yields
+        && larger > allowance
+        && start - lastEndNanos < LOAD_TIME_SHARE * lastDurationNanos) {
+      leastAllowance = larger;
+      allowance = larger;
       return;
     }
     if (!heap.collect()) {
@@ -101,6 +128,6 @@ public final class HeapGrowth {
     lastEndNanos = heap.nanos();
     lastDurationNanos = lastEndNanos - start;
     shadowsAtCollection = shadowsCreated;
-    allowance = Math.max(MIN_ALLOWANCE, Math.max(HEADROOM * heap.used(), heap.committed()));
+    allowance = Math.max(leastAllowance, Math.max(HEADROOM * heap.used(), heap.committed()));
   }
 }

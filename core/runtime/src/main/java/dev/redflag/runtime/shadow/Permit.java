@@ -72,6 +72,13 @@ public final class Permit {
     return true;
   }
 
+  /** Returns the last read that this permit has recorded of a location, or 0. */
+  public long lastRead(int location) {
+    long[] words = reads;
+    int i = ((location - first) << interleaved) + interleaved;
+    return i >= 0 && i < words.length ? words[i] : 0;
+  }
+
   /** Returns true if this permit covers some accesses of a kind. */
   public boolean covers(boolean write) {
     return (write ? writes : reads).length > 0;

@@ -299,7 +299,7 @@ public final class TableShadow extends IdentityEntry {
     try {
       long[] words = words(element);
       if (ranges.grants() != null && ranges.grants().of(thread).covers(true)) {
-        ranges.revokePermits();
+        ranges.grants().revoke(thread);
       }
       if (words == null || !ranges.isEmpty()) {
         return false;
@@ -524,9 +524,9 @@ public final class TableShadow extends IdentityEntry {
   @Override
   protected void dispose() {
     for (int i = 0; runs != null && i < (chunks == null ? 1 : chunks.length); i++) {
-      ElementRuns ranges = runs(i << CHUNK_BITS);
-      if (ranges != null) {
-        ranges.revokePermits();
+      Grants grants = grants(i << CHUNK_BITS);
+      if (grants != null) {
+        grants.dispose();
       }
     }
     first = null;

@@ -50,6 +50,13 @@ public final class SiteBindings {
     return SLOTS[site >>> Sites.PAGE_BITS][site & Sites.INDEX_MASK];
   }
 
+  /** Returns the position of the read word in a site's objects, or 0 if that is not known. */
+  @ForceInline
+  public static long readOffset(int site) {
+    long slot = slot(site);
+    return slot > 0 ? Slot.readOffset(slot) : 0;
+  }
+
   /** Returns the shadow of a static field, if the site is bound to one. */
   @ForceInline
   public static @Nullable TableShadow statics(int site) {

@@ -110,6 +110,12 @@ public final class ThreadState {
    */
   public volatile SyncObject unreleased;
 
+  /** The last epoch that was published before its end. Any thread may set it. */
+  public volatile long publishedAhead;
+
+  /** What the detector must do before this thread publishes a used epoch; null for nothing. */
+  public Runnable beforeRelease;
+
   /** Nesting of muted JDK methods and of the runtime's own work: hooks in JDK methods pass. */
   public int muted;
 
@@ -474,6 +480,9 @@ public final class ThreadState {
    */
   public VectorClock releaseClock() {
     if (epochUsed) {
+      if (beforeRelease != null) {
+        beforeRelease.run();
+      }
       int ended = Epoch.clock(epoch);
       clock = clock.with(number, ended, serial);
       if (ended < Epoch.MAX_CLOCK) {
@@ -493,6 +502,7 @@ public final class ThreadState {
    * thread, and then is no older than what that thread has learned of this one.
    */
   public VectorClock presentClock() {
+    publishedAhead = epoch;
     return clock.with(number, Epoch.clock(epoch));
   }
 
@@ -500,6 +510,9 @@ public final class ThreadState {
    * The same, to be published before the epoch has ended: it ends at the next release, used or not.
    */
   public VectorClock tellAhead() {
+    if (beforeRelease != null) {
+      beforeRelease.run();
+    }
     epochUsed = true;
     return presentClock();
   }

@@ -106,6 +106,20 @@ class HeapGrowthTest {
   }
 
   @Test
+  void aProgramUnderLoadGetsUpToAQuarterOfTheLargestHeap() {
+    for (int i = 1; i <= 50; i++) {
+      heap.committed = 2000 * MB;
+      heap.now += 30;
+      growth.checkWithoutTests(i * 500 * MB);
+    }
+    assertThat(heap.collections).as("one collection, which shrinks the heap in vain").isEqualTo(2);
+
+    heap.committed = 2100 * MB;
+    growth.checkWithoutTests(60 * 500 * MB);
+    assertThat(heap.collections).isEqualTo(4);
+  }
+
+  @Test
   void aJvmThatIgnoresTheRequestIsAskedOnce() {
     heap.collects = false;
     grow(1000, 500, 100);

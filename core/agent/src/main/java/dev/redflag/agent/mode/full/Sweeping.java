@@ -72,8 +72,10 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
     }
     if (RunningTests.isAnyRunning()) {
       growth.checkDuringTest(ShadowRoom.created());
-    } else {
+    } else if (RunningTests.haveStarted()) {
       growth.check(ShadowRoom.created());
+    } else {
+      growth.checkWithoutTests(ShadowRoom.created());
     }
   }
 

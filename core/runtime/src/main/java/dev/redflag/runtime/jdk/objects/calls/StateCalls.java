@@ -3,7 +3,6 @@ package dev.redflag.runtime.jdk.objects.calls;
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 import static dev.redflag.runtime.jdk.objects.locations.StateChecks.OPEN;
 
-import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.jdk.objects.StateAccess;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
@@ -77,7 +76,7 @@ public final class StateCalls {
     if (call.skippable() && t.ignoresHistory()) {
       return true;
     }
-    if (!call.inPlace() || HotSites.isEligible(site)) {
+    if (!call.inPlace()) {
       return call.way() == CallEffect.Way.NONE;
     }
     Object owner = call.through() < 0 ? receiver : Memory.U.getReference(receiver, call.through());
@@ -116,7 +115,9 @@ public final class StateCalls {
       return;
     }
     try {
-      CoarseStates.before(t, receiver, index, number, site);
+      if (call.mayBeCoarse()) {
+        CoarseStates.before(t, receiver, index, number, site);
+      }
       if (call.way() == CallEffect.Way.OTHER) {
         dispatch(t, receiver, call.effect(), index, number & ~StateTable.EXACT, site);
       } else {

@@ -2,8 +2,6 @@ package dev.redflag.runtime.jdk.objects.calls;
 
 import static dev.redflag.runtime.detector.InstalledFastPath.FAST_PATH;
 
-import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.PermitCache;
 import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.jdk.objects.Outcome;
 import dev.redflag.runtime.jdk.objects.StateKind;
@@ -73,7 +71,7 @@ public final class ValueCalls {
     if (call == null || !call.isOf(receiver.getClass(), number)) {
       return false;
     }
-    if (!call.inPlace() || HotSites.isEligible(site)) {
+    if (!call.inPlace()) {
       return call.way() == CallEffect.Way.NONE;
     }
     TableShadow state = t.arrays.cached(receiver);
@@ -119,7 +117,9 @@ public final class ValueCalls {
       if (call.way() == CallEffect.Way.READ_VALUE) {
         read(t, receiver, call.effect(), key, site);
       } else {
-        CoarseStates.before(t, receiver, -1, number, site);
+        if (call.mayBeCoarse()) {
+          CoarseStates.before(t, receiver, -1, number, site);
+        }
         apply(t, receiver, key, call.effect(), number & ~StateTable.EXACT, site);
       }
     } catch (Throwable error) {
@@ -128,8 +128,9 @@ public final class ValueCalls {
   }
 
   /** A call that reads the structure of a map and the value under a key, in a few looks. */
+  @DontInline
   private static void read(ThreadState t, Object map, StateEffect effect, Object key, int site) {
-    boolean isPermitted = HotSites.ON && PermitCache.tryRecord(t, map, 0, site, false);
+    boolean isPermitted = StateChecks.tryCached(t, map, 0, site, false);
     if (!isPermitted && StateShadows.trySkip(t, map)) {
       return;
     }
@@ -152,6 +153,7 @@ public final class ValueCalls {
     }
   }
 
+  @DontInline
   private static void apply(
       ThreadState t, Object receiver, Object key, StateEffect effect, int number, int site) {
     if (effect.kind() == StateKind.WRAPPER) {

@@ -4,6 +4,7 @@ import dev.redflag.runtime.jdk.objects.StateAccess;
 import dev.redflag.runtime.jdk.objects.StateKind;
 import dev.redflag.runtime.jdk.objects.StatePart;
 import dev.redflag.runtime.jdk.objects.StateTable;
+import dev.redflag.runtime.jdk.objects.locations.CoarseStates;
 import dev.redflag.runtime.jdk.objects.locations.StateChecks;
 import dev.redflag.runtime.memory.Memory;
 import jdk.internal.vm.annotation.ForceInline;
@@ -23,6 +24,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * @param certain whether nothing is left to tell when the call has returned
  * @param skippable whether a lone thread may skip the whole hook, which remembers nothing for later
  *     calls, such as the map of an entry
+ * @param mayBeCoarse whether the model may exaggerate what the calls access
  * @param through offset of the field that leads to what has the location: where it is to one
  *     element, the array that they are in; of a set, its map; -1 where the object itself has it
  * @param size offset of the {@code int} that says how many there are
@@ -37,6 +39,7 @@ public record CallEffect(
     boolean inPlace,
     boolean certain,
     boolean skippable,
+    boolean mayBeCoarse,
     long through,
     long size) {
 
@@ -86,8 +89,29 @@ public record CallEffect(
         effect.entry() < 0
             && effect.kind() != StateKind.WRAPPER
             && effect.kind() != StateKind.SYNCHRONIZED,
+        way != Way.NONE
+            && of != null
+            && of.get() instanceof Class<?> c
+            && CoarseStates.mayApply(c, number),
         ofElement ? effect.first() : of == null ? -1 : of.traits.mapOffset(),
         effect.second());
+  }
+
+  /** Returns this effect for a site whose check is not compiled into the program. */
+  CallEffect outOfLine() {
+    return new CallEffect(
+        of,
+        lasting,
+        number,
+        effect,
+        way,
+        ofElement,
+        false,
+        certain,
+        skippable,
+        mayBeCoarse,
+        through,
+        size);
   }
 
   private static Class<?> lasting(Class<?> c) {

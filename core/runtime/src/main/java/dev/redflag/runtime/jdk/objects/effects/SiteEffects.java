@@ -1,6 +1,7 @@
 package dev.redflag.runtime.jdk.objects.effects;
 
 import dev.redflag.runtime.clock.Epoch;
+import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.jdk.objects.StateTable;
 import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.race.Faults;
@@ -95,7 +96,10 @@ public final class SiteEffects {
   private static CallEffect store(int site, CallEffect found) {
     CallEffect[] page = page(FIRST, site);
     int i = site & (PAGE - 1);
-    if (page[i] != null || !Memory.U.compareAndSetReference(page, offset(i), null, found)) {
+    // A dependency's call needs the cache of permits, and not the words that the inlined check
+    // reads.
+    CallEffect first = page[i] == null && HotSites.isEligible(site) ? found.outOfLine() : found;
+    if (page[i] != null || !Memory.U.compareAndSetReference(page, offset(i), null, first)) {
       putRelease(page(LAST, site), i, found);
     }
     return found;

@@ -9,6 +9,7 @@ import dev.redflag.runtime.site.Sites;
 import dev.redflag.runtime.thread.ThreadState;
 import java.util.HashMap;
 import java.util.Map;
+import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +35,22 @@ public final class CoarseStates {
 
   private CoarseStates() {}
 
+  /** Returns false if {@link #before} has nothing to do for any call of a method on a class. */
+  public static boolean mayApply(Class<?> c, int number) {
+    String method = StateTable.method(number & ~StateTable.EXACT).name();
+    return TREE_PART.isAssignableFrom(c)
+        || LINKED_LIST.isAssignableFrom(c)
+        || BIT_SET.isAssignableFrom(c)
+        || WEAK_MAP.isAssignableFrom(c)
+        || method.equals("putAll");
+  }
+
   /**
    * Records a call before it is made, if the model may exaggerate what it accesses.
    *
    * @param index the call's first argument, or -1
    */
+  @DontInline
   public static void before(ThreadState t, Object receiver, int index, int number, int site) {
     boolean isPart = TREE_PART.isInstance(receiver);
     if (!isPart && offsetOfStructure(receiver) < 0) {

@@ -66,20 +66,36 @@ public final class StateChecks {
     return NAMES || t.heldReads != null;
   }
 
-  /** Completes an access of a dependency that is a repetition or the owner's. */
+  /** Records an access under a cached permit. A read that is in doubt is never recorded. */
+  @ForceInline
+  public static boolean tryCached(
+      ThreadState t, Object holder, int location, int site, boolean write) {
+    return HotSites.ON
+        && t.jdk.doubtOfReads == null
+        && PermitCache.tryRecord(t, holder, location, site, write);
+  }
+
+  /** Completes an access of a dependency that no cached permit covers, if it cannot race. */
   @ForceInline
   public static boolean tryComplete(
       ThreadState t, Object holder, int location, int site, boolean write) {
     return HotSites.isEligible(site)
         && t.jdk.doubtOfReads == null
-        && (PermitCache.tryRecord(t, holder, location, site, write)
-            || HotLocations.tryComplete(t, holder, location, site, write));
+        && HotLocations.tryComplete(t, holder, location, site, write);
   }
 
   /** Checks an access to the structure of an object. A set shares the structure of its map. */
   public static void checkStructure(
       ThreadState t, Object owner, String name, boolean write, int site) {
     Object holder = StateOwners.of(owner);
+    if (!tryCached(t, holder, 0, site, write)) {
+      checkStructureOf(t, holder, name, write, site);
+    }
+  }
+
+  @DontInline
+  private static void checkStructureOf(
+      ThreadState t, Object holder, String name, boolean write, int site) {
     if (tryComplete(t, holder, 0, site, write)) {
       return;
     }
@@ -91,6 +107,7 @@ public final class StateChecks {
   }
 
   /** Checks an access to one location of a shadow, and reports a race under the given name. */
+  @DontInline
   public static void check(
       ThreadState t, TableShadow shadow, int location, String name, boolean write, int site) {
 
@@ -122,9 +139,21 @@ public final class StateChecks {
       int from,
       int to,
       int site) {
-    if (array == null
-        || from >= to
-        || (to - from == 1 && tryComplete(t, array, from, site, write))
+    if (array != null && from < to && !(to - from == 1 && tryCached(t, array, from, site, write))) {
+      checkElementsOf(t, array, name, write, from, to, site);
+    }
+  }
+
+  @DontInline
+  private static void checkElementsOf(
+      ThreadState t,
+      Object array,
+      @Nullable String name,
+      boolean write,
+      int from,
+      int to,
+      int site) {
+    if ((to - from == 1 && tryComplete(t, array, from, site, write))
         || StateShadows.trySkip(t, array)) {
       return;
     }
@@ -135,7 +164,11 @@ public final class StateChecks {
     if (name != null) {
       nameIfNeeded(t, shadow, name);
     }
-    checkRange(t, shadow, name == null ? array : null, name, write, from, to, site);
+    if (to - from == 1 && name != null && from >= 0 && from < shadow.length()) {
+      check(t, shadow, from, name, write, site);
+    } else {
+      checkRange(t, shadow, name == null ? array : null, name, write, from, to, site);
+    }
   }
 
   /** Checks an access to bytes of a direct buffer, given the shadow of its memory. */
@@ -198,11 +231,8 @@ public final class StateChecks {
   /** Records an access, and returns true if it races. The caller must then report the race. */
   public static boolean recordAccess(
       ThreadState t, TableShadow shadow, int location, boolean write, int site) {
-    if (isRedundant(t, shadow, location, write)
-        || (HotSites.ON
-            && t.jdk.doubtOfReads == null
-            && Permits.tryRecord(t, shadow, location, site, write))
-        || !recordSlow(t, shadow, location, write, site)) {
+    if (isRedundant(t, shadow, location, write) || !recordSlow(t, shadow, location, write, site)) {
+
       return false;
     }
     String doubt = t.jdk.doubtOfReads != null ? t.jdk.doubtOfReads : t.prior.doubt;
@@ -213,7 +243,9 @@ public final class StateChecks {
   /** Returns true if the access would change nothing in the shadow. */
   public static boolean isRedundant(
       ThreadState t, TableShadow shadow, int location, boolean write) {
-    return WORDS && FAST_PATH.isRedundantAccess(t, shadow, location, write);
+    return WORDS
+        && (FAST_PATH.isRedundantAccess(t, shadow, location, write)
+            || (!write && Permits.hasRead(t, shadow, location)));
   }
 
   @DontInline

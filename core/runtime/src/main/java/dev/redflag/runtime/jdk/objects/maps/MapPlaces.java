@@ -6,6 +6,7 @@ import dev.redflag.runtime.memory.Memory;
 import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import java.util.Arrays;
+import jdk.internal.vm.annotation.DontInline;
 
 /**
  * Where in the structure of a map a value is, as a number that is that of one key until the
@@ -184,6 +185,7 @@ public final class MapPlaces {
    *
    * @param map a map whose values are told apart
    */
+  @DontInline
   public static long of(Object map, Object key) {
     if (HASHED.isInstance(map)) {
       if (!MapKeys.areTold(key)) {

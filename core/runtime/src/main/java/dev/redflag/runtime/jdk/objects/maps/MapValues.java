@@ -15,6 +15,7 @@ import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.TableShadow;
 import dev.redflag.runtime.shadow.ValueShadow;
 import dev.redflag.runtime.thread.ThreadState;
+import jdk.internal.vm.annotation.DontInline;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +108,7 @@ public final class MapValues {
   }
 
   /** Checks an access to the value in an existing slot, given the shadow of the map's structure. */
+  @DontInline
   public static void checkSlot(
       ThreadState t,
       Object map,

@@ -1,0 +1,44 @@
+package dev.redflag.stress;
+
+import dev.redflag.runtime.shadow.Permit;
+import dev.redflag.runtime.thread.ThreadState;
+import org.jspecify.annotations.NullMarked;
+import org.openjdk.jcstress.annotations.Actor;
+import org.openjdk.jcstress.annotations.Arbiter;
+import org.openjdk.jcstress.annotations.Expect;
+import org.openjdk.jcstress.annotations.JCStressTest;
+import org.openjdk.jcstress.annotations.Outcome;
+import org.openjdk.jcstress.annotations.State;
+import org.openjdk.jcstress.infra.results.ZZ_Result;
+
+/** A thread asks for an exclusive permit while another one writes an element. */
+@NullMarked
+@JCStressTest
+@State
+@Outcome(id = "false, false", expect = Expect.FORBIDDEN, desc = "The race is lost.")
+@Outcome(expect = Expect.ACCEPTABLE, desc = "The race is found.")
+public class GrantAndAccess {
+  private final ThreadState one = HotAccesses.thread(1);
+  private final ThreadState other = HotAccesses.thread(2);
+  private final int[] array = new int[2];
+  private Permit permit = Permit.NONE;
+
+  public GrantAndAccess() {
+    HotAccesses.exact(one, array, 1, true);
+  }
+
+  @Actor
+  public void first() {
+    permit = HotAccesses.permit(one, array, true);
+  }
+
+  @Actor
+  public void second(ZZ_Result result) {
+    result.r1 = HotAccesses.exact(other, array, 0, true);
+  }
+
+  @Arbiter
+  public void afterwards(ZZ_Result result) {
+    result.r2 = HotAccesses.permitted(one, permit, array, 0, false);
+  }
+}
