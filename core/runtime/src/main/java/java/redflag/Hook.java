@@ -14,6 +14,7 @@ import dev.redflag.runtime.hook.HandleHooks;
 import dev.redflag.runtime.hook.HiddenClasses;
 import dev.redflag.runtime.hook.IndirectCalls;
 import dev.redflag.runtime.hook.JdkWaits;
+import dev.redflag.runtime.hook.LibraryElementHooks;
 import dev.redflag.runtime.hook.ProgressionHooks;
 import dev.redflag.runtime.hook.RangeHooks;
 import dev.redflag.runtime.hook.ReachabilityHooks;
@@ -288,6 +289,20 @@ public final class Hook {
   @ForceInline
   public static void writeArrayInline(Object array, int index, int site, ThreadState thread) {
     ElementHooks.writeArrayInline(array, index, site, thread);
+  }
+
+  /** Runs before an array load in a library. */
+  @Hidden
+  @ForceInline
+  public static void readArrayOfLibrary(Object array, int index, int site, ThreadState thread) {
+    LibraryElementHooks.read(array, index, site, thread);
+  }
+
+  /** Runs before an array store in a library. */
+  @Hidden
+  @ForceInline
+  public static void writeArrayOfLibrary(Object array, int index, int site, ThreadState thread) {
+    LibraryElementHooks.write(array, index, site, thread);
   }
 
   /**

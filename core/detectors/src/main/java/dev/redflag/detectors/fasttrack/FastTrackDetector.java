@@ -95,6 +95,14 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   @ForceInline
+  public boolean isRedundantAccess(ThreadState t, TableShadow shadow, int location, boolean write) {
+    return write
+        ? isRedundantWrite(t, shadow, location)
+        : isRedundantRead(t, shadow, location) || Permits.hasRead(t, shadow, location);
+  }
+
+  @Override
+  @ForceInline
   public boolean tryRecordOwnField(
       ThreadState t, Object target, long slot, int site, boolean write) {
     boolean isHot = HotSites.use(site);

@@ -50,6 +50,7 @@ final class StridedAccesses {
     return done;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static int storeLocked(
       ThreadState t,
       TableShadow shadow,

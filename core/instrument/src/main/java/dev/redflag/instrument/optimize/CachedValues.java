@@ -19,10 +19,13 @@ import org.objectweb.asm.tree.FieldInsnNode;
  * @param inlinesElements whether the fast path of element checks is compiled into the method
  * @param inlinesReferences whether that includes the elements of arrays of references. C2 turns the
  *     load of a header into a native call if it sees that such an array is a constant.
+ * @param isOfLibrary whether the method is a library's. It gains more from being small, so that it
+ *     is compiled sooner, unless it is numeric code, which mostly repeats its accesses.
  */
 @NullMarked
-public record CachedValues(boolean thread, boolean inlinesElements, boolean inlinesReferences) {
-  static final CachedValues NONE = new CachedValues(false, false, false);
+public record CachedValues(
+    boolean thread, boolean inlinesElements, boolean inlinesReferences, boolean isOfLibrary) {
+  static final CachedValues NONE = new CachedValues(false, false, false, false);
 
   /** The number of accesses outside loops at which the thread state is worth a local. */
   private static final int MIN_ACCESSES = 2;
@@ -65,16 +68,27 @@ public record CachedValues(boolean thread, boolean inlinesElements, boolean inli
         worthwhile |= inLoop[i];
       }
     }
-    // A library gains more from small methods, which the JIT compiler finishes sooner.
-    boolean inlines = elements <= MAX_INLINED_ELEMENTS && !context.record().isOfLibrary();
+    boolean inlines = elements <= MAX_INLINED_ELEMENTS;
     return new CachedValues(
-        worthwhile || accesses >= MIN_ACCESSES, inlines, inlines && !loadsTable);
+        worthwhile || accesses >= MIN_ACCESSES,
+        inlines,
+        inlines && !loadsTable,
+        context.record().isOfLibrary());
   }
 
   private static boolean loadsStaticTable(AbstractInsnNode insn) {
     return insn instanceof FieldInsnNode field
         && field.getOpcode() == Opcodes.GETSTATIC
         && (field.desc.startsWith("[L") || field.desc.startsWith("[["));
+  }
+
+  /** Returns whether an array load or store asks for a permit, and not for a checked range. */
+  public boolean asksForPermit(int opcode) {
+    return isOfLibrary
+        && switch (opcode) {
+          case Opcodes.DALOAD, Opcodes.DASTORE, Opcodes.FALOAD, Opcodes.FASTORE -> false;
+          default -> true;
+        };
   }
 
   /** Returns whether the fast path is compiled into the method for an array load or store. */

@@ -6,8 +6,6 @@ import static dev.redflag.runtime.hook.AccessChecks.WORDS;
 import static dev.redflag.runtime.hook.AccessChecks.check;
 
 import dev.redflag.runtime.hot.HotSites;
-import dev.redflag.runtime.hot.PermitCache;
-import dev.redflag.runtime.jdk.objects.locations.HotLocations;
 import dev.redflag.runtime.jdk.objects.locations.StateShadows;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.race.Faults;
@@ -22,12 +20,8 @@ import dev.redflag.runtime.thread.ThreadState;
 import dev.redflag.runtime.thread.Threads;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The hooks of single array elements. An access of a dependency asks for a permit, in a call that
- * keeps the program's methods small. Any other access asks for a checked range.
- */
+/** The hooks of single array elements, which ask for a checked range first. */
 public final class ElementHooks {
   private ElementHooks() {}
 
@@ -49,19 +43,7 @@ public final class ElementHooks {
 
   @DontInline
   private static void readArrayOutlined(Object array, int index, int site, ThreadState t) {
-    if (HotSites.ON && array != null && PermitCache.tryRecord(t, array, index, site, false)) {
-      return;
-    } else if (HotSites.isEligible(site)) {
-      readWithoutPermit(array, index, site, t);
-    } else if (needsCheck(array, index, t, false)) {
-      readElement(array, index, site, t);
-    }
-  }
-
-  @DontInline
-  private static void readWithoutPermit(
-      @Nullable Object array, int index, int site, ThreadState t) {
-    checkWithoutPermit(array, index, site, t, Moment.READ, false);
+    readArrayInline(array, index, site, t);
   }
 
   /** Checks an array load, with the test of the checked range compiled into the caller. */
@@ -95,19 +77,7 @@ public final class ElementHooks {
 
   @DontInline
   private static void writeArrayOutlined(Object array, int index, int site, ThreadState t) {
-    if (HotSites.ON && array != null && PermitCache.tryRecord(t, array, index, site, true)) {
-      return;
-    } else if (HotSites.isEligible(site)) {
-      writeWithoutPermit(array, index, site, t);
-    } else if (needsCheck(array, index, t, true)) {
-      writeElement(array, index, site, t);
-    }
-  }
-
-  @DontInline
-  private static void writeWithoutPermit(
-      @Nullable Object array, int index, int site, ThreadState t) {
-    checkWithoutPermit(array, index, site, t, Moment.BEFORE_WRITE, true);
+    writeArrayInline(array, index, site, t);
   }
 
   /** Checks an array store, with the test of the checked range compiled into the caller. */
@@ -121,18 +91,6 @@ public final class ElementHooks {
   @DontInline
   private static void writeElement(Object array, int index, int site, ThreadState t) {
     checkElement(array, index, site, t, Moment.BEFORE_WRITE, true);
-  }
-
-  @ForceInline
-  private static void checkWithoutPermit(
-      @Nullable Object array, int index, int site, ThreadState t, Moment moment, boolean write) {
-    try {
-      if (array != null && !HotLocations.tryComplete(t, array, index, site, write)) {
-        findAndCheck(array, index, site, t, moment);
-      }
-    } catch (Throwable error) {
-      Faults.caught(error);
-    }
   }
 
   /** The two shortcuts that are compiled into the program: a lone thread, and a checked range. */
@@ -156,6 +114,14 @@ public final class ElementHooks {
       if (shadow != null && trySkipRepetition(t, shadow, index, write)) {
         return;
       }
+      if (HotSites.isEligible(site)) {
+        if (write) {
+          LibraryElementHooks.writeOutlined(array, index, site, t);
+        } else {
+          LibraryElementHooks.readOutlined(array, index, site, t);
+        }
+        return;
+      }
       if (shadow != null
           && LoneThread.isFarOff(t)
           && !t.inRuntime
@@ -176,17 +142,14 @@ public final class ElementHooks {
   }
 
   @DontInline
-  private static void findAndCheck(
-      Object array, int index, int site, ThreadState t, Moment moment) {
+  static void findAndCheck(Object array, int index, int site, ThreadState t, Moment moment) {
     boolean write = moment.writes();
     if (StateShadows.trySkip(t, array) || t.inRuntime || FAST_PATH.ignores(site, write)) {
       return;
     }
     TableShadow shadow = StateShadows.recordOrFind(t, array, index, index + 1, 1, write, site);
     if (shadow != null
-        && !(HotSites.isEligible(site)
-            ? FAST_PATH.isRedundantAccess(t, shadow, index, write)
-            : trySkipRepetition(t, shadow, index, write))
+        && !trySkipRepetition(t, shadow, index, write)
         && !tryRecordOwn(shadow, index, site, t, write)) {
       checkInFull(array, shadow, index, t, site, moment);
     }

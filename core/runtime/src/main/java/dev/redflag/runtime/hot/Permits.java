@@ -43,7 +43,10 @@ public final class Permits {
   /** Returns true if the thread has read a location under its permit, in its present epoch. */
   @ForceInline
   public static boolean hasRead(ThreadState t, TableShadow shadow, int location) {
-    return HotSites.ON && t.isPresent(held(t, shadow.grants(location)).lastRead(location));
+    return HotSites.ON
+        && location >= 0
+        && location < shadow.length()
+        && t.isPresent(held(t, shadow.grants(location)).lastRead(location));
   }
 
   @ForceInline
@@ -98,7 +101,7 @@ public final class Permits {
       ThreadState t, TableShadow shadow, int location, int accesses, boolean write) {
     Grants grants = shadow.grants(location);
     Permit permit = held(t, grants);
-    if (permit.covers(write) || shadow.words(location) == null) {
+    if (permit.covers(write) || shadow.words(location) == null || t.number > Grants.MAX_THREAD) {
       return permit;
     }
     int doublings = grants == null ? 0 : Math.min(MAX_DOUBLINGS, grants.setbacks() / 2);

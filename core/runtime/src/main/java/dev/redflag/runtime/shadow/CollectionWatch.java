@@ -11,9 +11,17 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class CollectionWatch {
-  private static final long CLOCK = Memory.offset(SoftReference.class, "clock");
+  private static final long CLOCK = findClock();
 
   private volatile long seen = clock();
+
+  private static long findClock() {
+    try {
+      return Memory.U.staticFieldOffset(SoftReference.class.getDeclaredField("clock"));
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException("this JDK's soft references have no clock", e);
+    }
+  }
 
   private static long clock() {
     return Memory.U.getLongVolatile(SoftReference.class, CLOCK);

@@ -63,7 +63,7 @@ public final class Permit {
     int shift = interleaved;
     int offset = write ? 0 : shift;
     int last = ((to - 1 - first) << shift) + offset;
-    if (from < first || last >= words.length) {
+    if (from < first || to - first > TableShadow.CHUNK || last >= words.length) {
       return false;
     }
     for (int i = ((from - first) << shift) + offset; i <= last; i += stride << shift) {

@@ -110,7 +110,7 @@ class HeapGrowthTest {
     for (int i = 1; i <= 50; i++) {
       heap.committed = 2000 * MB;
       heap.now += 30;
-      growth.checkWithoutTests(i * 500 * MB);
+      growth.checkWithoutTests(i * 500L * MB);
     }
     assertThat(heap.collections).as("one collection, which shrinks the heap in vain").isEqualTo(2);
 

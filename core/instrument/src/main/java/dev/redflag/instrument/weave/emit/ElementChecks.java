@@ -19,7 +19,9 @@ public final class ElementChecks {
   public static void check(Body body, Emitter at, int site, int opcode) {
     boolean write = Elements.isStore(opcode);
     at.push(site);
-    if (body.plan.cached().inlines(opcode)) {
+    if (body.plan.cached().asksForPermit(opcode)) {
+      at.pushThread(body).call(write ? Hooks.WRITE_ARRAY_OF_LIBRARY : Hooks.READ_ARRAY_OF_LIBRARY);
+    } else if (body.plan.cached().inlines(opcode)) {
       at.pushThread(body).call(write ? Hooks.WRITE_ARRAY_INLINE : Hooks.READ_ARRAY_INLINE);
     } else {
       at.call(body, write ? Hooks.WRITE_ARRAY : Hooks.READ_ARRAY);

@@ -26,6 +26,10 @@ public enum Hooks {
       "readArrayInline", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
   WRITE_ARRAY_INLINE(
       "writeArrayInline", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
+  READ_ARRAY_OF_LIBRARY(
+      "readArrayOfLibrary", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
+  WRITE_ARRAY_OF_LIBRARY(
+      "writeArrayOfLibrary", "(Ljava/lang/Object;IILdev/redflag/runtime/thread/ThreadState;)V"),
   READ_ARRAY_FIRST(
       "readArray", "(Ljava/lang/Object;ILdev/redflag/runtime/thread/ThreadState;III)V"),
   DONE("done", "(II)I"),

@@ -8,7 +8,6 @@ import dev.redflag.runtime.detector.Detector;
 import dev.redflag.runtime.detector.Detectors;
 import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.hot.PermitCache;
-import dev.redflag.runtime.hot.Permits;
 import dev.redflag.runtime.race.Races;
 import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
@@ -243,9 +242,7 @@ public final class StateChecks {
   /** Returns true if the access would change nothing in the shadow. */
   public static boolean isRedundant(
       ThreadState t, TableShadow shadow, int location, boolean write) {
-    return WORDS
-        && (FAST_PATH.isRedundantAccess(t, shadow, location, write)
-            || (!write && Permits.hasRead(t, shadow, location)));
+    return WORDS && FAST_PATH.isRedundantAccess(t, shadow, location, write);
   }
 
   @DontInline
