@@ -73,7 +73,6 @@ class OwnersIT {
     Path json = directory.resolve(argument + ".json");
     Outcome outcome =
         ForkedJvm.of(Jdk.running())
-            .option("-Xmn256m") // A collection would drop the pending second look.
             .agent(ForkedJvm.agentJar(), "json=" + json, "excludes=hot.LateStore")
             .classPath(project, library)
             .run("hot.Owners", argument);

@@ -23,22 +23,29 @@ import org.jspecify.annotations.Nullable;
 final class SecondLooks implements Runnable {
   private static final int CAPACITY = 8;
 
-  private static final class Look {
-    @Nullable Object target;
-    VectorClock clock = VectorClock.EMPTY;
-    long slot;
-    int site;
-    boolean write;
+  /** The field's object is weakly held, so that a look never keeps it alive. */
+  private static final class Look extends WeakReference<Object> {
+    final VectorClock clock;
+    final long slot;
+    final int site;
+    final boolean write;
+
+    Look(Object target, VectorClock clock, long slot, int site, boolean write) {
+      super(target);
+      this.clock = clock;
+      this.slot = slot;
+      this.site = site;
+      this.write = write;
+    }
   }
 
   private record Race(int site, boolean write, long earlier, boolean isEarlierWrite) {}
 
   private final ThreadState thread;
 
-  /** A ring. It is weakly held, so that it keeps no object of the program alive. */
-  private WeakReference<Look @Nullable []> looks = new WeakReference<>(null);
+  private final @Nullable Look[] ring = new Look[CAPACITY];
 
-  /** The looks since the last release. */
+  /** The looks since the last release, modulo twice the capacity once the ring is full. */
   private int count;
 
   /** A race that was found at a point where no report can be made. */
@@ -67,35 +74,19 @@ final class SecondLooks implements Runnable {
     if (own.count == 0) {
       t.beforeRelease = own;
     }
-    Look look = own.ring()[own.count & (CAPACITY - 1)];
-    own.check(look);
+    int i = own.count & (CAPACITY - 1);
+    own.check(i);
+    own.ring[i] = new Look(target, t.clock, slot, site, write);
     own.count = own.count < 2 * CAPACITY - 1 ? own.count + 1 : CAPACITY;
-    look.clock = t.clock;
-    look.slot = slot;
-    look.site = site;
-    look.write = write;
-    look.target = target;
-    own.reportIfSafe();
-  }
 
-  private Look[] ring() {
-    Look[] ring = looks.get();
-    if (ring == null) {
-      ring = new Look[CAPACITY];
-      for (int i = 0; i < CAPACITY; i++) {
-        ring[i] = new Look();
-      }
-      looks = new WeakReference<>(ring);
-    }
-    return ring;
+    own.reportIfSafe();
   }
 
   /** Takes all looks that are due before the thread publishes its epoch. */
   @Override
   public void run() {
-    Look[] ring = count == 0 ? null : looks.get();
-    for (int i = 0; ring != null && i < Math.min(count, CAPACITY); i++) {
-      check(ring[i]);
+    for (int i = 0; i < Math.min(count, CAPACITY); i++) {
+      check(i);
     }
     count = 0;
     reportIfSafe();
@@ -114,12 +105,13 @@ final class SecondLooks implements Runnable {
   }
 
   @ForceInline
-  private void check(Look look) {
-    Object target = look.target;
-    if (target == null) {
+  private void check(int i) {
+    Look look = ring[i];
+    ring[i] = null;
+    Object target = look == null ? null : look.get();
+    if (look == null || target == null) {
       return;
     }
-    look.target = null;
     long w = ShadowWords.writeWord(target, look.slot);
     long r = ShadowWords.readWord(target, look.slot);
     if (isUnchecked(look, w)) {
