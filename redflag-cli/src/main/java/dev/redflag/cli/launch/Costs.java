@@ -31,7 +31,7 @@ final class Costs {
           ".AccessChecks",
           ".CheckedElements",
           ".CheckedRanges",
-          ".ElementHooks",
+          "ElementHooks",
           ".ProgressionHooks",
           ".RacedRanges",
           ".RangeHooks",

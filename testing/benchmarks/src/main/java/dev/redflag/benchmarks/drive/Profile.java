@@ -78,7 +78,7 @@ final class Profile {
 
   private static final Pattern OF_ELEMENTS =
       Pattern.compile(
-          "((read|write)(Array(Inline)?|Run|WholeArray)|follow(Reads|Writes)|done|since|elements|shown|lent"
+          "((read|write)(Array(Inline|OfLibrary)?|Run|WholeArray)|follow(Reads|Writes)|done|since|elements|shown|lent"
               + "|quiet[A-Z].*"
               + "|compared|searched|chang(ing|ed)|cloned(ByCall)?|locked(Read|Begun|Ended|Shown))");
 
