@@ -41,7 +41,8 @@ final class HotProgram {
         void readByte(int i) { Turns.keep(bytes[i]); }
         void writeByte(int i) { bytes[i] = 1; }
         void copyBytes(int i) { System.arraycopy(bytes, i / 2, bytes, i, 16 - i); }
-        void churn() { for (int i = 0; i < 300; i++) { char[] c = new char[1]; fill(c); } }
+        // The long arrays make the thread fold its last chunk, and the short ones fill the ring.
+        void churn() { for (int i = 0; i < 300; i++) fill(new char[i < 2 ? 600 : 1]); }
         void fill(char[] c) { Turns.keep(c.length); c[0] = 1; }
         void readInt(int i) { Turns.keep(ints[i]); }
         void writeInt(int i) { ints[i] = i; }
