@@ -174,7 +174,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   public boolean read(ThreadState t, Object base, long slot, Object side, int site) {
     long w = Memory.U.getLong(base, Slot.writeOffset(slot));
     long r = Memory.U.getLong(base, Slot.readOffset(slot));
-    return !isRedundantRead(t, w, r) && firstRead(t, base, slot, side, site, w, r);
+    return !isRedundantRead(t, w, r) && firstAccess(t, base, slot, side, site, w, r, false);
   }
 
   @Override
@@ -182,20 +182,26 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   public boolean write(ThreadState t, Object base, long slot, Object side, int site) {
     long w = Memory.U.getLong(base, Slot.writeOffset(slot));
     return !isRedundantWrite(t, w)
-        && firstWrite(t, base, slot, side, site, w, Memory.U.getLong(base, Slot.readOffset(slot)));
+        && firstAccess(
+            t, base, slot, side, site, w, Memory.U.getLong(base, Slot.readOffset(slot)), true);
   }
 
+  /** Checks and records an access, and plans a second look if it takes a field over. */
+  @ForceInline
   @SuppressWarnings("ReferenceEquality")
-  private boolean firstRead(
-      ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
-    boolean race = recordRead(t, base, slot, side, site, w, r);
+  private boolean firstAccess(
+      ThreadState t, Object base, long slot, Object side, int site, long w, long r, boolean write) {
+    boolean race =
+        write
+            ? firstWrite(t, base, slot, side, site, w, r)
+            : firstRead(t, base, slot, side, site, w, r);
     if (!race && base == side && t.heldReads == null && !ExcusedSites.contains(site)) {
-      SecondLooks.add(t, base, slot, site, false, w, r);
+      SecondLooks.add(t, base, slot, site, write, w, r);
     }
     return race;
   }
 
-  private boolean recordRead(
+  private boolean firstRead(
       ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
     if (Settings.FAST_MODE) {
       SharedSites.noteRead(t, site, w);
@@ -213,17 +219,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
     return readSlow(t, base, slot, side, site);
   }
 
-  @SuppressWarnings("ReferenceEquality")
   private boolean firstWrite(
-      ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
-    boolean race = recordWrite(t, base, slot, side, site, w, r);
-    if (!race && base == side && t.heldReads == null && !ExcusedSites.contains(site)) {
-      SecondLooks.add(t, base, slot, site, true, w, r);
-    }
-    return race;
-  }
-
-  private boolean recordWrite(
       ThreadState t, Object base, long slot, Object side, int site, long w, long r) {
     if (Settings.FAST_MODE) {
       SharedSites.noteWrite(t, site, w, r);

@@ -70,7 +70,7 @@ final class FastTrackRuns {
       return;
     }
     int first = element & -TableShadow.CHUNK;
-    long[] words = new long[2 * Math.min(TableShadow.CHUNK, shadow.length() - first)];
+    long[] words = new long[2 * shadow.chunkSize(element >>> TableShadow.CHUNK_BITS)];
     runs.copyTo(words);
     for (int i = 0; i < words.length; i += 2) {
       putBack(first + i / 2, words[i], words[i + 1]);

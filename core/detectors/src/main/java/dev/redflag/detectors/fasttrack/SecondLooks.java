@@ -70,10 +70,10 @@ final class SecondLooks implements Runnable {
 
   @DontInline
   private static void add(ThreadState t, Object target, long slot, int site, boolean write) {
-    SecondLooks own = t.beforeRelease instanceof SecondLooks known ? known : new SecondLooks(t);
-    if (own.count == 0) {
-      t.beforeRelease = own;
+    if (t.beforeRelease == null) {
+      t.beforeRelease = new SecondLooks(t);
     }
+    SecondLooks own = (SecondLooks) t.beforeRelease;
     int i = own.count & (CAPACITY - 1);
     own.check(i);
     own.ring[i] = new Look(target, t.clock, slot, site, write);

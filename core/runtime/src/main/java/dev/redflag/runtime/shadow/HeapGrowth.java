@@ -91,17 +91,17 @@ public final class HeapGrowth {
     check(shadowsCreated, 1, true);
   }
 
-  private void check(long shadowsCreated, int excess, boolean yields) {
+  private void check(long shadowsCreated, int excess, boolean mayGrow) {
     if (Memory.U.compareAndSetInt(this, CHECKING, 0, 1)) {
       try {
-        checkAlone(shadowsCreated, excess, yields);
+        checkAlone(shadowsCreated, excess, mayGrow);
       } finally {
         checking = 0;
       }
     }
   }
 
-  private void checkAlone(long shadowsCreated, int excess, boolean yields) {
+  private void checkAlone(long shadowsCreated, int excess, boolean mayGrow) {
     long start = heap.nanos();
     int share = heap.committed() / 2 >= allowance ? URGENT_TIME_SHARE : TIME_SHARE;
     boolean isDue = start - lastEndNanos >= (share - 1) * lastDurationNanos;
@@ -110,7 +110,7 @@ public final class HeapGrowth {
       return;
     }
     long larger = Math.min(2 * allowance, heap.max() / LOAD_HEAP_SHARE);
-    if (yields
+    if (mayGrow
         && larger > allowance
         && start - lastEndNanos < LOAD_TIME_SHARE * lastDurationNanos) {
       leastAllowance = larger;

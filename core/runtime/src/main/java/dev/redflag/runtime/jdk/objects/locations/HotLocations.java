@@ -18,7 +18,8 @@ public final class HotLocations {
   private HotLocations() {}
 
   /**
-   * Completes an access that cannot race, if the thread has the object's cells or shadow at hand.
+   * Completes an access that cannot race, if the object has cells or the thread has cached its
+   * shadow.
    *
    * @param location the index of an element, or 0 for the structure of a JDK object
    */

@@ -109,7 +109,6 @@ public final class StateChecks {
   @DontInline
   public static void check(
       ThreadState t, TableShadow shadow, int location, String name, boolean write, int site) {
-
     nameIfNeeded(t, shadow, name);
     int added = t.history.added();
     if (recordAccess(t, shadow, location, write, site)) {
@@ -231,7 +230,6 @@ public final class StateChecks {
   public static boolean recordAccess(
       ThreadState t, TableShadow shadow, int location, boolean write, int site) {
     if (isRedundant(t, shadow, location, write) || !recordSlow(t, shadow, location, write, site)) {
-
       return false;
     }
     String doubt = t.jdk.doubtOfReads != null ? t.jdk.doubtOfReads : t.prior.doubt;
