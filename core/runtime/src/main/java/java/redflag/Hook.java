@@ -148,7 +148,14 @@ public final class Hook {
     FieldHooks.writeField(target, written, thread, site);
   }
 
-  /** The same, where the words are those of the whole object. */
+  /** After a constructor's {@code putfield}, if no other thread can have the object yet. */
+  @Hidden
+  @ForceInline
+  public static void writeUnsharedField(Object target, long written, ThreadState thread, int site) {
+    FieldHooks.writeUnsharedField(target, written, thread, site);
+  }
+
+  /** After a {@code putfield} of a field that shares the words of its object. */
   @Hidden
   @ForceInline
   public static void writeField(

@@ -29,7 +29,7 @@ class HotRulesIT {
    * Each racing variable with its program and its confidence. A permit can change which of a
    * thread's sites a finding names.
    */
-  private record Verdicts(Set<String> findings, String console) {}
+  private record Verdicts(Set<String> findings, Set<String> ids, String console) {}
 
   @Test
   void theRacingVariablesAreThoseOfTheExactRules() throws IOException {
@@ -55,6 +55,21 @@ class HotRulesIT {
     assertThat(counted.console()).contains("faults of Redflag itself: 0");
   }
 
+  @Test
+  void theProjectsCodeKeepsTheSitesOfItsFindingsToo() throws IOException {
+    Path project = HotProgram.compile(directory, FIRST, COUNT / 2);
+    Verdicts exact = run(project, "prune=no-hot-sites");
+    Verdicts warm = run(project, "stats=true");
+
+    assertThat(exact.findings()).hasSizeGreaterThan(COUNT / 8);
+    assertThat(warm.findings()).containsExactlyInAnyOrderElementsOf(exact.findings());
+    assertThat(warm.ids()).containsExactlyInAnyOrderElementsOf(exact.ids());
+    assertThat(run(project).ids()).containsExactlyInAnyOrderElementsOf(exact.ids());
+    assertThat(warm.console())
+        .containsPattern("young objects moved to a table: [1-9]")
+        .contains("plain stores by an owner: 0", "accesses under a cached permit: 0");
+  }
+
   private Verdicts run(Path classes, String... options) {
     Path json = directory.resolve("findings" + String.join("", options).length() + ".json");
     List<String> all = new ArrayList<>(List.of(options));
@@ -67,10 +82,11 @@ class HotRulesIT {
             .classPath(classes)
             .run("random.Main");
     assertThat(outcome.stdout()).isEqualTo("done" + System.lineSeparator());
-    Verdicts verdicts = new Verdicts(new TreeSet<>(), outcome.stderr());
+    Verdicts verdicts = new Verdicts(new TreeSet<>(), new TreeSet<>(), outcome.stderr());
     for (Findings.Finding finding : Findings.read(json).findings()) {
       String program = finding.accesses().get(0).stack().get(0).replaceAll("\\.\\w+\\(.*", "");
       verdicts.findings().add(String.join(" ", program, finding.variable(), finding.confidence()));
+      verdicts.ids().add(program + " " + finding.id());
     }
     return verdicts;
   }

@@ -112,6 +112,14 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
 
   @Override
   @ForceInline
+  public boolean tryRecordUnsharedWrite(ThreadState t, Object target, long slot, int site) {
+    return getClass() == FastTrackDetector.class && !ExcusedSites.contains(site)
+        ? OwnerAccesses.tryRecordUnshared(t, target, slot, site)
+        : tryRecordOwnField(t, target, slot, site, true);
+  }
+
+  @Override
+  @ForceInline
   public boolean hasOnlyWords(Object target, int site) {
     return !FastTrackAtomics.mayExist(target, site);
   }

@@ -49,6 +49,20 @@ final class OwnerAccesses {
     return false;
   }
 
+  /**
+   * Records a write to an object that no other thread can have, so a plain store is exact. The
+   * fence keeps it before the store that publishes the object.
+   */
+  @ForceInline
+  static boolean tryRecordUnshared(ThreadState t, Object target, long slot, int site) {
+    if (t.heldReads != null || !Stacks.trySkip(t, site)) {
+      return false;
+    }
+    Memory.U.putLong(target, Slot.writeOffset(slot), Epoch.at(t.useEpoch(), site));
+    Memory.U.storeStoreFence();
+    return true;
+  }
+
   /** Records an access to an array element. Returns false if the general path must do so. */
   @ForceInline
   static boolean tryRecordElement(
@@ -58,7 +72,7 @@ final class OwnerAccesses {
     }
     long[] words = shadow.words(index);
     if (words == null) {
-      words = RangedAccesses.createChunk(t, shadow, index, isHot);
+      words = RangedAccesses.createChunk(t, shadow, index, site);
     }
     int ranges = RangedAccesses.state(words, shadow, index);
     if (words == null || ElementRuns.isOpen(ranges) || shadow.atomics() != null) {

@@ -54,8 +54,7 @@ final class RangedAccesses {
    * cheap. Returns null if the heap has no room.
    */
   @DontInline
-  static long @Nullable [] createChunk(
-      ThreadState t, TableShadow shadow, int element, boolean isHot) {
+  static long @Nullable [] createChunk(ThreadState t, TableShadow shadow, int element, int site) {
     ShadowRoom.lookWhereGrown();
     if (ShadowRoom.isShort() || !shadow.isKept()) {
       return null;
@@ -71,8 +70,8 @@ final class RangedAccesses {
       }
     }
     long[] words = (long[]) shadow.base(element);
-    if (isHot && isFresh) {
-      FreshChunks.add(t, shadow, element);
+    if (isFresh) {
+      FreshChunks.add(t, shadow, element, site);
     }
     return words;
   }

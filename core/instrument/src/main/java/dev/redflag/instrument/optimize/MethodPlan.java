@@ -12,6 +12,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  *
  * @param shapes what the code does with the value of each access, for classifying findings
  * @param nonEscaping accesses and calls on objects that do not escape, which need no check
+ * @param unshared writes to an object that no other thread can have yet
  * @param redundant accesses whose races the check of another access finds
  * @param loops the loops whose array accesses are checked as ranges
  * @param cached the values that the method keeps in extra locals for its hooks
@@ -22,6 +23,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 public record MethodPlan(
     Map<AbstractInsnNode, Long> shapes,
     Set<AbstractInsnNode> nonEscaping,
+    Set<AbstractInsnNode> unshared,
     Set<AbstractInsnNode> redundant,
     LoopPlan loops,
     CachedValues cached,
@@ -32,12 +34,14 @@ public record MethodPlan(
 
   /** Returns a plan that has access shapes and no optimizations. */
   public static MethodPlan ofShapes(Map<AbstractInsnNode, Long> shapes) {
-    return new MethodPlan(shapes, Set.of(), Set.of(), LoopPlan.NONE, CachedValues.NONE, false);
+    return new MethodPlan(
+        shapes, Set.of(), Set.of(), Set.of(), LoopPlan.NONE, CachedValues.NONE, false);
   }
 
   public MethodPlan {
     shapes = Collections.unmodifiableMap(shapes);
     nonEscaping = view(nonEscaping);
+    unshared = view(unshared);
     redundant = view(redundant);
   }
 

@@ -47,6 +47,8 @@ public final class Optimizer implements MethodPlanner {
             ? LocalObjects.accesses(facts.method, context.internalName())
             : Set.of();
 
+    Set<AbstractInsnNode> unshared =
+        pruning.has(Optimization.LOCAL_OBJECTS) ? UnsharedWrites.of(facts) : Set.of();
     Set<AbstractInsnNode> handled = union(nonEscaping, facts.probes);
     LoopPlan loops =
         pruning.has(Optimization.COUNTED_LOOPS) && !compact
@@ -75,7 +77,13 @@ public final class Optimizer implements MethodPlanner {
       loops = LoopPlan.NONE;
     }
     return new MethodPlan(
-        AccessShapes.of(facts.method), nonEscaping, redundant, loops, cached, needsExpandedFrames);
+        AccessShapes.of(facts.method),
+        nonEscaping,
+        unshared,
+        redundant,
+        loops,
+        cached,
+        needsExpandedFrames);
   }
 
   private LoopPlan planLoops(MethodFacts facts, Set<AbstractInsnNode> unchecked) {

@@ -118,10 +118,14 @@ final class FieldWeaver {
         after.op(DUP_X2); //                    target written target
         after.field(GETFIELD, insn.owner, field.readMember(), "J"); // target written read
       }
+      Hooks ofField =
+          body.plan.unshared().contains(insn)
+              ? Hooks.WRITE_UNSHARED_FIELD
+              : Hooks.WRITE_FIELD_WORDS;
       after
           .pushThread(body)
           .push(site) //                        target written [read] thread site
-          .call(shared ? Hooks.WRITE_FIELD_OF_OBJECT : Hooks.WRITE_FIELD_WORDS);
+          .call(shared ? Hooks.WRITE_FIELD_OF_OBJECT : ofField);
       return;
     } //                                        target
     Emitter after = Emitter.after(body.code, insn);

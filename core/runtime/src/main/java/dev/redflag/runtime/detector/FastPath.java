@@ -84,6 +84,12 @@ public interface FastPath extends CheckedRanges.Rules {
     return false;
   }
 
+  /** Like {@link #tryRecordOwnField}, for a write to an object that no other thread can have. */
+  @ForceInline
+  default boolean tryRecordUnsharedWrite(ThreadState t, Object target, long slot, int site) {
+    return tryRecordOwnField(t, target, slot, site, true);
+  }
+
   /**
    * Returns true if the words of an object's fields are their whole history, apart from shared
    * reads.

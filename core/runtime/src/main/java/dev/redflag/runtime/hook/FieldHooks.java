@@ -92,6 +92,16 @@ public final class FieldHooks {
     }
   }
 
+  /** Records a write to an object that no other thread can have yet, given the write word. */
+  @ForceInline
+  public static void writeUnsharedField(Object target, long written, ThreadState t, int site) {
+    if (!EPOCHS) {
+      writeField(target, written, t, site);
+    } else if (!t.isPresent(written) && !t.skipsWrite(written)) {
+      firstUnsharedWrite(target, SiteBindings.slot(site), t, site);
+    }
+  }
+
   /** Checks a write of a field that shares the words of its object, which the caller has loaded. */
   @ForceInline
   public static void writeField(Object target, long written, long read, ThreadState t, int site) {
@@ -225,6 +235,15 @@ public final class FieldHooks {
   private static void firstWrite(Object target, long slot, ThreadState t, int site, Moment moment) {
     if (slot <= 0 || !tryComplete(t, target, slot, site, true)) {
       checkWrite(target, t, site, moment);
+    }
+  }
+
+  @DontInline
+  private static void firstUnsharedWrite(Object target, long slot, ThreadState t, int site) {
+    if (slot <= 0
+        || !(AccessChecks.trySkip(t, target, slot)
+            || FAST_PATH.tryRecordUnsharedWrite(t, target, slot, site))) {
+      checkWrite(target, t, site, Moment.AFTER_WRITE);
     }
   }
 

@@ -5,9 +5,10 @@ import dev.redflag.runtime.thread.HotState;
 import dev.redflag.runtime.thread.ThreadState;
 
 /**
- * Folds the chunks of long arrays that a thread has created at hot sites, once it has created a few
- * more. A table holds a chunk until a collection has found the array dead, so the collector would
- * otherwise copy each chunk once. The next access unfolds a chunk, which then keeps its words.
+ * Folds the chunks of long arrays that a thread has created at hot or warm sites, once it has
+ * created a few more. A table holds a chunk until a collection has found the array dead, so the
+ * collector would otherwise copy each chunk once. The next access unfolds a chunk, which then keeps
+ * its words.
  */
 public final class FreshChunks {
   /** The chunks per thread that are not folded yet; a power of two. */
@@ -19,13 +20,17 @@ public final class FreshChunks {
   private FreshChunks() {}
 
   /** Notes the new chunk of an element, and folds the thread's oldest one. */
-  public static void add(ThreadState t, TableShadow shadow, int element) {
-    if (shadow.length() < MIN_LENGTH
+  public static void add(ThreadState t, TableShadow shadow, int element, int site) {
+    boolean isHot = HotSites.isHot(site);
+    if (!(isHot || HotSites.isWarm(site))
+        || shadow.length() < MIN_LENGTH
         || shadow.holds() != TableShadow.Holds.ELEMENTS
         || shadow.isLarge()) {
       return;
     }
-    Permits.grant(t, shadow, element, true);
+    if (isHot) {
+      Permits.grant(t, shadow, element, true);
+    }
     HotState state = t.hot;
     if (state.freshShadows.length == 0) {
       state.freshElements = new int[CAPACITY];

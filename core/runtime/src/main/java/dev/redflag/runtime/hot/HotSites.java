@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which sites are hot: those of dependencies that have long run without an unordered
- * access. A count that loses against another thread is dropped, which only delays the cheaper
- * rules.
+ * access. Such a site of the project is only warm, and gets the rules that are exact. A count that
+ * loses against another thread is dropped, which only delays the cheaper rules.
  */
 public final class HotSites {
   private static final @Nullable HotLimits CONFIGURED = RuntimeConfig.get().hotLimits();
@@ -26,8 +26,9 @@ public final class HotSites {
 
   static final HotLimits LIMITS = CONFIGURED != null ? CONFIGURED : HotLimits.standard(false);
 
-  /* A heat is COOLED, or the number of slow paths that a cold site has taken, or HOT with flags. */
+  /* A heat is COOLED, or WARM, or the number of slow paths that a cold site has taken, or HOT with flags. */
   private static final int COOLED = Integer.MAX_VALUE;
+  private static final int WARM = COOLED - 1;
   private static final int HOT = 1 << 31;
   private static final int NO_FREEZING = 1 << 30;
 
@@ -57,6 +58,12 @@ public final class HotSites {
     return ON && SiteHeat.get(site) < 0;
   }
 
+  /** Returns true if a site is warm. */
+  @ForceInline
+  public static boolean isWarm(int site) {
+    return ON && SiteHeat.get(site) == WARM;
+  }
+
   /** Counts a slow path of a site, and returns true if the site is hot. */
   @ForceInline
   public static boolean use(int site) {
@@ -64,7 +71,7 @@ public final class HotSites {
       return false;
     }
     int heat = SiteHeat.get(site);
-    if (heat >= 0 && heat != COOLED) {
+    if (heat >= 0 && heat < WARM) {
       count(site, heat);
     }
     return heat < 0;
@@ -76,8 +83,10 @@ public final class HotSites {
       SiteHeat.tryReplace(number, heat, heat + 1);
       return;
     }
-    if (!SiteHeat.isOfDependency(number) || ExcusedSites.contains(number)) {
+    if (ExcusedSites.contains(number)) {
       SiteHeat.set(number, COOLED);
+    } else if (!SiteHeat.isOfDependency(number)) {
+      SiteHeat.tryReplace(number, heat, WARM);
     } else if (SiteHeat.tryReplace(number, heat, HOT)) {
       HotCounts.HOT_SITES.add();
     }

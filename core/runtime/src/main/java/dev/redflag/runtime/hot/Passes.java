@@ -55,7 +55,9 @@ public final class Passes {
     if (!Stacks.trySkip(t, site)) {
       return false;
     }
-    if (t.heldReads == null && (DELAY == 0 || t.history.sampler.isSettled(site))) {
+    if (HotSites.isEligible(site)
+        && t.heldReads == null
+        && (DELAY == 0 || t.history.sampler.isSettled(site))) {
       grant(t, site);
     }
     return true;

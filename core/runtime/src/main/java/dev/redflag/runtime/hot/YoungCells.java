@@ -2,6 +2,7 @@ package dev.redflag.runtime.hot;
 
 import dev.redflag.runtime.clock.Epoch;
 import dev.redflag.runtime.memory.Memory;
+import dev.redflag.runtime.race.Stacks;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
@@ -12,11 +13,11 @@ import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Rule 3: a short array or a JDK object that is first accessed at a hot site keeps its shadow words
- * in the {@link CellRing} instead of a table entry. An object without an identity hash has no
- * history, so that access cannot race. The cells serve that one thread at hot sites, until the ring
- * reuses them. Any other access looks the object up in its table, and {@link Promotion} then moves
- * the words there.
+ * Rule 3: a short array or a JDK object that is first accessed at a hot or warm site keeps its
+ * shadow words in the {@link CellRing} instead of a table entry. An object without an identity hash
+ * has no history, so that access cannot race. The cells serve that one thread at such sites, until
+ * the ring reuses them. Any other access looks the object up in its table, and {@link Promotion}
+ * then moves the words there.
  */
 public final class YoungCells {
   /** The table entry of a longer array costs little in comparison with its words. */
@@ -49,6 +50,26 @@ public final class YoungCells {
     return ON && CellHeaders.hasNumber(CellHeaders.load(object));
   }
 
+  /**
+   * Counts a slow path of a site, and returns true if the access may use cells. At a warm site, one
+   * that gets a stack trace goes to the table, which also notes the value. So does one now and
+   * then, because the project's inlined checks need the table.
+   */
+  @ForceInline
+  public static boolean admits(ThreadState t, int site) {
+    return HotSites.use(site)
+        || (HotSites.isWarm(site) && Stacks.isUnwanted(t, site) && !isPromotionDue(t, site));
+  }
+
+  @ForceInline
+  private static boolean isPromotionDue(ThreadState t, int site) {
+    if (--t.hot.usesUntilPromotion >= 0) {
+      return false;
+    }
+    t.hot.usesUntilPromotion = PROMOTION_PERIOD + (site & 7); // A fixed period could miss an array.
+    return true;
+  }
+
   /** Completes an access to a young object of the thread: a repetition, or one at a hot site. */
   @ForceInline
   public static boolean tryUpdate(
@@ -58,7 +79,7 @@ public final class YoungCells {
     if (number == 0 || location < 0 || location >= CellRing.length(head)) {
       return false;
     }
-    if (--t.hot.usesUntilPromotion < 0 && tryPromote(t, object, site)) {
+    if (isPromotionDue(t, site) && tryPromote(t, object)) {
       return false;
     }
     long cell = head + (location + 1L) * CellRing.CELL_BYTES;
@@ -69,14 +90,14 @@ public final class YoungCells {
             && isStillOwn(t, number));
   }
 
-  /** Records an access at a hot site to the structure of a JDK object, if it is or can be young. */
+  /** Records an admitted access to the structure of a JDK object, if it is or can be young. */
   @DontInline
   public static boolean tryRecordStructure(ThreadState t, Object object, int site, boolean write) {
     return tryRecord(t, object, 1, 0, 1, 1, site, write);
   }
 
   /**
-   * Records accesses at a hot site to the elements {@code first}, {@code first + stride} and so on
+   * Records admitted accesses to the elements {@code first}, {@code first + stride} and so on
    * before {@code end}, if their array is or can be young.
    */
   @DontInline
@@ -118,8 +139,7 @@ public final class YoungCells {
   }
 
   @DontInline
-  private static boolean tryPromote(ThreadState t, Object object, int site) {
-    t.hot.usesUntilPromotion = PROMOTION_PERIOD + (site & 7); // A fixed period could miss an array.
+  private static boolean tryPromote(ThreadState t, Object object) {
     if (t.inRuntime || !object.getClass().isArray() || ShadowRoom.isShort()) {
       return false;
     }

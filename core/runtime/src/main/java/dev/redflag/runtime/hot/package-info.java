@@ -1,6 +1,7 @@
 /**
  * Cheaper rules of FastTrack for the {@linkplain dev.redflag.runtime.hot.HotSites hot sites} of
- * dependencies. Each rule records the epoch that FastTrack would record, for the same location.
+ * dependencies. Each rule records the epoch that FastTrack would record, for the same location. The
+ * project's code gets only rule 3 and the folding of chunks, which are exact.
  *
  * <ol>
  *   <li>{@link dev.redflag.runtime.hot.OwnerStores}: the thread that has made a field's latest

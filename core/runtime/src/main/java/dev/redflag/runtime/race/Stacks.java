@@ -94,6 +94,12 @@ public final class Stacks {
     }
   }
 
+  /** Returns true if the next access at a site certainly gets no stack trace. */
+  @ForceInline
+  public static boolean isUnwanted(ThreadState t, int site) {
+    return !(watching && mayBeWatched(site)) && t.history.sampler.skips(site);
+  }
+
   /** Counts an access if its stack trace is certainly not wanted, and returns whether it did. */
   @ForceInline
   public static boolean trySkip(ThreadState t, int site) {

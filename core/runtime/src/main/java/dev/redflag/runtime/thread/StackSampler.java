@@ -62,6 +62,14 @@ public final class StackSampler {
     return false;
   }
 
+  /** Returns what {@link #trySkip} would return. */
+  @ForceInline
+  public boolean skips(int site) {
+    long slot = countdowns[site & (countdowns.length - 1)];
+    return (resting > 0 && TracedSites.hasTrace(site))
+        || ((slot >>> 32) == site && (int) slot != 0);
+  }
+
   /** Returns true if a site that was just skipped will not be sampled for a while. */
   public boolean isSettled(int site) {
     return resting > 0 || (int) countdowns[site & (countdowns.length - 1)] >= SETTLED;

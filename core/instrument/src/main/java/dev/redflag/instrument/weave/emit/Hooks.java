@@ -13,6 +13,8 @@ public enum Hooks {
   READ_FIELD_WORDS("readField", "(Ljava/lang/Object;JJLdev/redflag/runtime/thread/ThreadState;I)V"),
   WRITE_FIELD_WORDS(
       "writeField", "(Ljava/lang/Object;JLdev/redflag/runtime/thread/ThreadState;I)V"),
+  WRITE_UNSHARED_FIELD(
+      "writeUnsharedField", "(Ljava/lang/Object;JLdev/redflag/runtime/thread/ThreadState;I)V"),
   WRITE_FIELD_OF_OBJECT(
       "writeField", "(Ljava/lang/Object;JJLdev/redflag/runtime/thread/ThreadState;I)V"),
   INITIAL_VALUE("initialValue", "(Ljava/lang/Object;Ldev/redflag/runtime/thread/ThreadState;I)V"),

@@ -1,6 +1,5 @@
 package dev.redflag.runtime.jdk.objects.locations;
 
-import dev.redflag.runtime.hot.HotSites;
 import dev.redflag.runtime.hot.YoungCells;
 import dev.redflag.runtime.lone.LoneThread;
 import dev.redflag.runtime.memory.Memory;
@@ -62,7 +61,7 @@ public final class StateShadows {
   /** Counts a slow path. A read that is in doubt is only checked, and never recorded. */
   @ForceInline
   private static boolean mayUseCells(ThreadState t, int site) {
-    return HotSites.use(site) && t.jdk.doubtOfReads == null;
+    return YoungCells.admits(t, site) && t.jdk.doubtOfReads == null;
   }
 
   /**
