@@ -40,7 +40,11 @@ final class Agenda {
       List<ClassTask> ofType = ClassTask.of(step, type, holderMarks);
       ofType.forEach(
           task -> task.isInPlace = step == DeepStep.EXPLORATION && origin.exploresInPlace);
-      add(ofType);
+      if (step == DeepStep.REHEARSALS && origin.startsOnce(type.launch)) {
+        // A test that writes nothing would only fill the caches before the twins.
+        ofType.forEach(task -> task.waiting.retainAll(type.writers.keySet()));
+      }
+      add(ofType.stream().filter(task -> !task.waiting.isEmpty()).toList());
     }
   }
 
@@ -118,7 +122,7 @@ final class Agenda {
         (double) task.gain(covered, ofCandidates, holderMarks) / task.millis);
   }
 
-  private List<ClassTask> waiting(DeepStep step, Predicate<ClassTask> scope) {
+  List<ClassTask> waiting(DeepStep step, Predicate<ClassTask> scope) {
     return tasksOf(step).stream().filter(scope).filter(task -> !task.waiting.isEmpty()).toList();
   }
 
@@ -201,7 +205,7 @@ final class Agenda {
         twinsMillis / Math.max(1, rehearsals.stream().filter(each -> each.millis() > 0).count());
     List<Batch> batches = new ArrayList<>();
     for (Batch batch : rehearsals) {
-      // A class runs only once in a JVM, as in the ordinary run: its set-up may create a table.
+      // A class that runs twice in a JVM may fail, because its set-up may create a table.
       Set<TestClass> rehearsed = new HashSet<>();
       batch.fresh().forEach(task -> rehearsed.add(task.type));
       Predicate<ClassTask> follows =

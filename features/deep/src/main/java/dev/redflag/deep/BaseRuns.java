@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the tests that have shown results once more, in the same step, on the base's classes. */
 final class BaseRuns {
@@ -46,7 +47,8 @@ final class BaseRuns {
    */
   record Outcome(List<Result> results, boolean isComplete) {}
 
-  private record Jvm(DeepStep step, TestClass.Launch launch, boolean isInPlace) {}
+  /** The step is null if all steps share the start of an application. */
+  private record Jvm(@Nullable DeepStep step, TestClass.Launch launch, boolean isInPlace) {}
 
   private BaseRuns() {}
 
@@ -63,8 +65,10 @@ final class BaseRuns {
               .toList();
       if (!launches.isEmpty()
           && Collections.disjoint(sighting.tests, sighting.origin.leftOut.keySet())) {
+        boolean isPass =
+            DeepStep.PASSES.contains(sighting.step) && sighting.origin.startsOnce(launches.get(0));
         jvms.computeIfAbsent(
-                new Jvm(sighting.step, launches.get(0), sighting.isInPlace),
+                new Jvm(isPass ? null : sighting.step, launches.get(0), sighting.isInPlace),
                 key -> new ArrayList<>())
             .add(sighting);
       }
@@ -76,17 +80,26 @@ final class BaseRuns {
       Map<ClassTask, Long> lastStarts = new LinkedHashMap<>();
       tasks.forEach(task -> lastStarts.put(task, end));
       try (Repetition repetition = new Repetition(lastStarts, end, copies)) {
-        RepetitionResult result = repeater.runAside(repetition);
-        Set<String> shared = repetition.sharedClasses(result.run().tool());
+        List<RepetitionResult> results = repeater.runAside(repetition);
+        Set<String> shared = repetition.sharedClasses(results.get(0).run().tool());
         if (!hasLoadedChangedCode(repetition, copies.keySet())) {
-          for (Sighting sighting : jvm.getValue()) {
-            outcomes.put(
-                sighting, new Outcome(result.run().results(), hasRun(sighting, result, shared)));
-          }
+          jvm.getValue().forEach(each -> outcomes.put(each, outcomeOf(each, results, shared)));
         }
       }
     }
     return outcomes;
+  }
+
+  /** A JVM reports each finding once, so those of its other steps count too, except guesses. */
+  private static Outcome outcomeOf(
+      Sighting sighting, List<RepetitionResult> steps, Set<String> shared) {
+    return new Outcome(
+        steps.stream()
+            .filter(each -> each.step() != DeepStep.SHARING || sighting.step == DeepStep.SHARING)
+            .flatMap(each -> each.run().results().stream())
+            .toList(),
+        steps.stream()
+            .anyMatch(each -> each.step() == sighting.step && hasRun(sighting, each, shared)));
   }
 
   /** Twins that share an object on a guess often fail an assertion, in either revision. */
@@ -105,6 +118,17 @@ final class BaseRuns {
   }
 
   private static List<ClassTask> tasksOf(Jvm jvm, List<Sighting> sightings) {
+    return (jvm.step == null ? DeepStep.PASSES : List.of(jvm.step))
+        .stream()
+            .flatMap(
+                step ->
+                    tasksOf(
+                        jvm, step, sightings.stream().filter(each -> each.step == step).toList())
+                        .stream())
+            .toList();
+  }
+
+  private static List<ClassTask> tasksOf(Jvm jvm, DeepStep step, List<Sighting> sightings) {
     Map<TestClass, Set<String>> byClass = new LinkedHashMap<>();
     for (Sighting sighting : sightings) {
       for (String test :
@@ -116,8 +140,7 @@ final class BaseRuns {
       }
     }
     List<ClassTask> tasks = new ArrayList<>();
-    byClass.forEach(
-        (type, tests) -> tasks.add(ClassTask.onBase(jvm.step, type, tests, jvm.isInPlace)));
+    byClass.forEach((type, tests) -> tasks.add(ClassTask.onBase(step, type, tests, jvm.isInPlace)));
     return tasks;
   }
 

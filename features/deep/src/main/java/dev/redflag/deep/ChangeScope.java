@@ -41,6 +41,9 @@ final class ChangeScope {
   private final String revision;
   private final DeepRun.Changes changes;
 
+  /** Whether the steps share one start of an application, unless the user has chosen their time. */
+  final boolean startsOnce;
+
   /** Guarded by this object, like all fields below. */
   private BaseCode base = BaseCode.UNCHANGED;
 
@@ -57,7 +60,8 @@ final class ChangeScope {
 
   private final Set<String> reaching = new HashSet<>();
 
-  ChangeScope(String revision, DeepRun.Changes changes) {
+  ChangeScope(String revision, DeepRun.Changes changes, boolean startsOnce) {
+    this.startsOnce = startsOnce;
     this.revision = revision;
     this.changes = changes;
   }
@@ -111,10 +115,12 @@ final class ChangeScope {
   }
 
   /**
-   * Returns the changed classes that the base has too, each with the marks of its changed methods.
+   * Returns the changed classes that the base has too, each with the marks of its changed methods,
+   * and the classes through which tests can share one that has lost a guard.
    */
   synchronized Map<String, List<Integer>> editedClasses() {
     Map<String, List<Integer>> classes = new TreeMap<>();
+    ofMain.holders().forEach(holder -> classes.put(holder, new ArrayList<>()));
     for (String method : ofMain.reach()) {
       String owner = method.substring(0, method.lastIndexOf('.'));
       if (ofMain.classes().getOrDefault(owner, false)) {

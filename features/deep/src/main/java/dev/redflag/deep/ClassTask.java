@@ -132,6 +132,7 @@ final class ClassTask {
       chosen.add(best);
       covered.addAll(type.writers.getOrDefault(best, Set.of()));
     }
+
     long setUp = type.setUpMillis;
     return Stream.of(
             new ClassTask(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut the flags of the steps that the user has turned off
  * @param failsTests whether a race fails its test in a run without deep
  * @param since the revision since which the change is checked, or null to check everything
- * @param addsStarts whether each step gets one start of the application on top of the time
+ * @param addsStarts whether the start of the application comes on top of the time
  */
 public record DeepOptions(
     Map<Option, String> ordinary,

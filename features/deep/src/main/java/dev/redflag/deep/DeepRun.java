@@ -94,7 +94,10 @@ public final class DeepRun implements AutoCloseable {
       Consumer<String> console,
       Repetition.Starter starter) {
     this.scope =
-        changes == null ? null : new ChangeScope(Objects.requireNonNull(options.since()), changes);
+        changes == null
+            ? null
+            : new ChangeScope(
+                Objects.requireNonNull(options.since()), changes, options.addsStarts());
     this.options = options;
     this.console = console;
     this.repeater =

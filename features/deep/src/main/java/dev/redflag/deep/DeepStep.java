@@ -1,6 +1,7 @@
 package dev.redflag.deep;
 
 import dev.redflag.agent.options.Option;
+import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.detectors.DetectorCatalog;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,6 +29,9 @@ enum DeepStep {
 
   static final List<DeepStep> OF_DEEP = List.of(REHEARSALS, TWINS, SHARING, EXPLORATION);
 
+  /** The steps that can share a JVM, in their order there. A guessed sharing may leave damage. */
+  static final List<DeepStep> PASSES = List.of(REHEARSALS, TWINS, RERUNS, SHARING);
+
   /** The steps that an option runs alone. */
   static final List<DeepStep> SELECTABLE = List.of(REHEARSALS, TWINS, EXPLORATION);
 
@@ -49,6 +53,15 @@ enum DeepStep {
     this.option = option;
     this.weight = weight;
     this.whyIdle = whyIdle;
+  }
+
+  Turn turn() {
+    return switch (this) {
+      case REHEARSALS -> Turn.REHEARSALS;
+      case TWINS, SHARING -> Turn.TWINS;
+      case EXPLORATION -> Turn.EITHER;
+      case RERUNS -> Turn.NEITHER;
+    };
   }
 
   boolean runsTwins() {

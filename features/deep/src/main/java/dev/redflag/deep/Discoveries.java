@@ -68,10 +68,11 @@ final class Discoveries {
   }
 
   void add(Repetition repetition, RepetitionResult outcome) throws IOException {
+    DeepStep step = outcome.step();
     Run found = outcome.run();
     List<Path> outputs = repetition.changedOutputs();
     Set<String> ranAsTwins =
-        repetition.testsOf(DeepStep.TWINS).keySet().stream()
+        repetition.testsOf(step).keySet().stream()
             .filter(outcome::hasCovered)
             .collect(Collectors.toSet());
     outcome
@@ -83,7 +84,7 @@ final class Discoveries {
               }
             });
     for (Result result : found.results()) {
-      DeepStep step = repetition.stepOf(testsOf(result, repetition.origin));
+
       List<String> guessed =
           (step == DeepStep.SHARING && result instanceof Finding finding)
               ? Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet())
@@ -107,14 +108,13 @@ final class Discoveries {
       }
     }
     shared.addAll(repetition.sharedClasses(found.tool()));
-    runs.add(judge(repetition, found));
+    runs.add(judge(repetition, outcome));
   }
 
-  /**
-   * Returns the results of a repetition, in which everything that rests on a guess is suspected.
-   */
-  static Run judge(Repetition repetition, Run found) {
-    if (repetition.step != DeepStep.SHARING) {
+  /** Returns the results of a step, in which everything that rests on a guess is suspected. */
+  static Run judge(Repetition repetition, RepetitionResult outcome) {
+    Run found = outcome.run();
+    if (outcome.step() != DeepStep.SHARING) {
       return found;
     }
     List<Finding> suspected = new ArrayList<>();

@@ -15,6 +15,7 @@ enum Miss {
   ON_SHARED_MOCK(
       "they failed on a mock that both twins had used",
       "Races until then count. Such a failure is not reported, because sharing the mock can cause it."),
+  NEEDS_START("they would start the application again", "Set the option total to include them."),
   NOT_EXPLORED("no schedule of them could run", "Try a larger total."),
   FAILED_AFTER_REHEARSAL(
       "they failed after a rehearsal",

@@ -103,6 +103,8 @@ final class OrdinaryRun {
   /** The only tests that matter, if the run is limited to a change. */
   private final @Nullable Set<String> ofChange;
 
+  private final boolean startsOnce;
+
   /**
    * Reads the logs in a directory, and adds the tests that must not be repeated to the omissions.
    */
@@ -130,6 +132,7 @@ final class OrdinaryRun {
     addClasses(lines);
     BuildLayout layout = BuildLayout.read(suite.directory());
     this.ofChange = scope == null ? null : scope.addTests(lines, jvms.values(), layout);
+    this.startsOnce = scope != null && scope.startsOnce;
     holders.putAll(scope == null ? Map.of() : scope.editedClasses());
     for (RecordedJvm jvm : jvms.values()) {
       omissions.consent.follow(options, layout, jvm.properties());
@@ -152,6 +155,13 @@ final class OrdinaryRun {
   /** Returns true if the repetitions have a total time to divide. */
   boolean hasTotal() {
     return isDeep || options.containsKey(Option.TOTAL);
+  }
+
+  /** Returns true if the steps of a launch share one JVM, because it starts an application. */
+  boolean startsOnce(TestClass.Launch launch) {
+    return startsOnce
+        && repeatable().stream()
+            .anyMatch(type -> type.launch.equals(launch) && type.startsApplication());
   }
 
   private boolean matters(String test) {

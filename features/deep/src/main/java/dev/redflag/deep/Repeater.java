@@ -53,7 +53,7 @@ final class Repeater {
   private final Map<DeepStep, StepLedger> ledgers = new EnumMap<>(DeepStep.class);
   private final List<Notice> faults = new ArrayList<>();
 
-  /** By step, the time for a start of the application that it has got on top of the total. */
+  /** By step, the time for its start that has come on top of the total. */
   private final Map<DeepStep, Long> starts = new EnumMap<>(DeepStep.class);
 
   private @Nullable Repetition current;
@@ -97,14 +97,12 @@ final class Repeater {
   synchronized void add(DeepStep step, OrdinaryRun suite) {
     agenda.add(step, suite);
     ledgerOf(step).plan(agenda.tasksOf(step));
-    if (addsStarts && step != DeepStep.SHARING) {
-      long start =
-          agenda.tasksOf(step).stream()
-              .mapToLong(task -> task.type.startMillis() + task.type.coldTest)
-              .max()
-              .orElse(0);
-      millisLeft += start - starts.getOrDefault(step, 0L);
-      starts.put(step, start);
+    for (ClassTask task :
+        (addsStarts && step != DeepStep.SHARING) ? agenda.tasksOf(step) : List.<ClassTask>of()) {
+      DeepStep payer = task.type.startsApplication() ? DeepStep.TWINS : step;
+      long before = starts.getOrDefault(payer, 0L);
+      millisLeft +=
+          starts.merge(payer, task.type.startMillis() + task.type.coldTest, Math::max) - before;
     }
   }
 
@@ -143,6 +141,7 @@ final class Repeater {
       var unused =
           timer.scheduleAtFixedRate(
               this::showProgress, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
+      runSingleStarts(scope, start + millis);
       runRounds(scope, start + millis, TimePlan::sharing);
       // A later step may never fit into the time that was left for it.
       runRounds(scope, start + millis, TimePlan::alone);
@@ -150,6 +149,34 @@ final class Repeater {
     } finally {
       timer.shutdownNow();
       charge(now() - start);
+    }
+  }
+
+  /** Runs the applications of a change, and leaves the other tasks their share of the time. */
+  private void runSingleStarts(Predicate<ClassTask> scope, long end)
+      throws IOException, OptionException, InterruptedException {
+    List<SingleStart> jvms;
+    long later;
+    synchronized (this) {
+      jvms = SingleStart.of(agenda, scope);
+      Predicate<ClassTask> isOwn =
+          task -> jvms.stream().anyMatch(jvm -> jvm.launch().equals(task.type.launch));
+      for (ClassTask task : agenda.waiting(DeepStep.EXPLORATION, scope.and(isOwn))) {
+        task.waiting.forEach(test -> ledgerOf(task.step).drop(test, Miss.NEEDS_START));
+        task.waiting.clear();
+      }
+      later = jvms.stream().mapToLong(SingleStart::millis).sum();
+      for (DeepStep step : DeepStep.OF_DEEP) {
+        later += Agenda.millisOf(agenda.fresh(step, scope.and(isOwn.negate())));
+      }
+    }
+    for (SingleStart jvm : jvms) {
+      long now = now();
+      long share = (long) ((double) (end - now) * jvm.millis() / later);
+      later -= jvm.millis();
+      if (!isStopped() && now < end) {
+        run(jvm.lastStarts(now, Math.min(end, now + Math.max(share, jvm.millis()))), end);
+      }
     }
   }
 
@@ -231,7 +258,7 @@ final class Repeater {
   }
 
   /** Runs a repetition whose results and time do not count for any step. */
-  RepetitionResult runAside(Repetition repetition) throws IOException, InterruptedException {
+  List<RepetitionResult> runAside(Repetition repetition) throws IOException, InterruptedException {
     synchronized (this) {
       aside = repetition;
       if (isStopped) {
@@ -239,7 +266,7 @@ final class Repeater {
       }
     }
     repetition.run(starter);
-    return RepetitionResult.read(repetition, tool, true).get(0);
+    return RepetitionResult.read(repetition, tool, true);
   }
 
   private synchronized RepetitionResult record(Repetition repetition, long start)
@@ -248,8 +275,10 @@ final class Repeater {
     List<RepetitionResult> results = RepetitionResult.read(repetition, tool, !isStopped);
     RepetitionResult result = results.get(0);
     repetition.origin.noteRefusals(repetition.log(), repetition.testsOf(repetition.step).keySet());
-    discoveries.add(repetition, result);
-    results.forEach(each -> account(repetition, each));
+    for (RepetitionResult each : results) {
+      discoveries.add(repetition, each);
+      account(repetition, each);
+    }
     long end = now();
     if (results.size() > 1) { // The time after the first step's share went to the twins.
       end = Math.min(end, Collections.max(repetition.testsOf(repetition.step).values()));
@@ -273,9 +302,10 @@ final class Repeater {
             (repetition.origin.options.containsKey(Option.FOR) || !repetition.origin.hasTotal())
                 ? 0
                 : result.countCutShort(task.tests);
-        if (step == repetition.step) {
+        if (step == repetition.step
+            || (repetition.checksAll() && !needsOwnJvm(task, repetition, result))) {
           task.waiting.removeAll(done);
-        } else {
+        } else if (!repetition.checksAll()) {
           task.hasFollowed = done.containsAll(task.waiting);
         }
       }
@@ -290,6 +320,15 @@ final class Repeater {
                     "Redflag: stopped "
                         + result.describe(test.getKey())
                         + ", which took too long."));
+  }
+
+  /** What an earlier pass of a class has left in the JVM may keep all its tests from running. */
+  private static boolean needsOwnJvm(
+      ClassTask task, Repetition repetition, RepetitionResult result) {
+    return task.waiting.stream()
+            .noneMatch(test -> result.started().contains(test) && result.hasCovered(test))
+        && repetition.lastStarts.keySet().stream()
+            .anyMatch(other -> other.type.equals(task.type) && other.step.compareTo(task.step) < 0);
   }
 
   private void dropFromLaterSteps(String test, Miss miss) {
@@ -352,13 +391,15 @@ final class Repeater {
     if (running == null) {
       return;
     }
-    Set<String> logged = new HashSet<>();
+    List<Pass> passes = Pass.split(List.of());
     try {
-      running.log().forEach(line -> logged.add(line.subject()));
+      passes = Pass.split(running.log());
     } catch (IOException e) {
       // The next line counts them.
     }
-    DeepStep step = running.stepOf(logged);
+    DeepStep step = running.steps().get(passes.size() - 1);
+    Set<String> logged = new HashSet<>();
+    passes.get(passes.size() - 1).lines().forEach(line -> logged.add(line.subject()));
     StepLedger ledger = ledgerOf(step);
     logged.retainAll(running.testsOf(step).keySet());
     String done = ledger.countDoneWith(logged) + " of " + Plural.of(ledger.countPlanned(), "test");
@@ -401,8 +442,9 @@ final class Repeater {
     List<Run> runs = discoveries.after(ordinary);
     try {
       if (current != null) {
-        runs.add(
-            Discoveries.judge(current, RepetitionResult.read(current, tool, false).get(0).run()));
+        for (RepetitionResult result : RepetitionResult.read(current, tool, false)) {
+          runs.add(Discoveries.judge(current, result));
+        }
       }
     } catch (IOException e) {
       // A JVM is replacing its files. They are read again when it has ended.

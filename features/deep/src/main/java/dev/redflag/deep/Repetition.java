@@ -23,7 +23,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -36,7 +35,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One JVM that repeats tests, with a private directory of its own. */
+/**
+ * One JVM that repeats tests in one pass for each of its steps, with a private directory of its
+ * own.
+ */
 final class Repetition implements AutoCloseable {
   /** After its time, a test may continue this long, plus a multiple of its ordinary time. */
   private static final long GRACE_MILLIS = 30_000;
@@ -76,7 +78,7 @@ final class Repetition implements AutoCloseable {
         return process;
       };
 
-  /** The first step, which decides the options. */
+  /** The first step. */
   final DeepStep step;
 
   final OrdinaryRun origin;
@@ -101,8 +103,7 @@ final class Repetition implements AutoCloseable {
   /**
    * Writes the options and the plan.
    *
-   * @param lastStarts the tasks in their order, all of one launch; those of a second step are twins
-   *     that follow rehearsals
+   * @param lastStarts the tasks in their order, all of one launch; those of one step are adjacent
    * @param deadline when the time of all steps ends
    * @param copies by directory or jar of the project, the one to use instead
    */
@@ -120,13 +121,7 @@ final class Repetition implements AutoCloseable {
           Map<String, Long> ofStep = tests.computeIfAbsent(task.step, key -> new TreeMap<>());
           task.waiting.forEach(test -> ofStep.put(test, time));
         });
-    // The order of the tasks matters only if the time may end before them.
-    List<TestClass> classes =
-        lastStarts.keySet().stream()
-            .map(task -> task.type)
-            .distinct()
-            .sorted(Comparator.comparingInt(type -> origin.hasTotal() ? 0 : type.position))
-            .toList();
+    List<TestClass> classes = classesOf(steps());
     this.graceMillis =
         GRACE_MILLIS
             + GRACE_FACTOR
@@ -142,20 +137,30 @@ final class Repetition implements AutoCloseable {
             + graceMillis;
     this.session = SessionFolder.create();
     writeOptions(lastStart - System.currentTimeMillis() - first.type.startMillis());
-    writePlan(classes, Math.min(deadline, end - graceMillis + GRACE_MILLIS));
+    planOf(steps(), Math.min(deadline, end - graceMillis + GRACE_MILLIS)).writeTo(session.path());
+  }
+
+  /** Returns false if twins only use the cheaper options of the rehearsals before them. */
+  boolean checksAll() {
+    return steps().size() == 1 || origin.startsOnce(launch);
+  }
+
+  /** The order of the tasks matters only if the time may end before them. */
+  private List<TestClass> classesOf(List<DeepStep> steps) {
+    return lastStarts.keySet().stream()
+        .filter(task -> steps.contains(task.step))
+        .map(task -> task.type)
+        .distinct()
+        .sorted(Comparator.comparingInt(type -> origin.hasTotal() ? 0 : type.position))
+        .toList();
   }
 
   private void writeOptions(long millis) throws IOException, OptionException {
-    Map<Option, String> options = step.optionsFrom(origin.options, origin.isDeep);
-    if (steps().contains(DeepStep.TWINS)) {
-      options.put(Option.TWINS, "true");
-    }
-    if (step == DeepStep.SHARING) {
-      options.merge(
-          Option.THREAD_SAFE,
-          String.join(":", origin.holders.keySet()),
-          (own, more) -> own + ':' + more);
-    } else if (step == DeepStep.EXPLORATION) {
+    DeepStep lead =
+        (checksAll() && steps().stream().anyMatch(DeepStep::runsTwins)) ? DeepStep.TWINS : step;
+    Map<Option, String> options = lead.optionsFrom(origin.options, origin.isDeep);
+    steps().forEach(each -> options.put(each.option, "true"));
+    if (step == DeepStep.EXPLORATION) {
       if (isInPlace) {
         options.put(Option.IN_PLACE, "true");
       }
@@ -199,7 +204,10 @@ final class Repetition implements AutoCloseable {
         Option.SEED, (key, seed) -> Long.toString(Long.parseLong(seed) ^ searches));
   }
 
-  private void writePlan(List<TestClass> classes, long deadline) throws IOException {
+  /** Returns the plan of the first of some steps, which holds those of the others. */
+  private TestPlan planOf(List<DeepStep> steps, long deadline) {
+    DeepStep pass = steps.get(0);
+    List<TestClass> classes = classesOf(List.of(pass));
     RecordedJvm jvm = origin.jvmOf(launch);
     Map<String, Long> patience = new TreeMap<>();
     long setUpPatience = 0;
@@ -209,35 +217,29 @@ final class Repetition implements AutoCloseable {
       type.tests.forEach((test, millis) -> patience.put(test, base + GRACE_FACTOR * millis));
       setUpPatience = Math.max(setUpPatience, base + GRACE_FACTOR * type.millis());
     }
-    TestSelection selection = origin.selections.of(launch, containersOf(classes));
-    new TestPlan(
-            withPrerequisites(),
-            new TestPlan.Launch(
-                launch.framework(),
-                classes.stream().map(type -> type.engine).distinct().toList(),
-                // Tests that run in parallel may race with each other, which a baseline must cover.
-                (step == DeepStep.RERUNS || launch.framework() != Framework.JUPITER)
-                    ? selection
-                    : selection.oneAtATime(),
-                step == DeepStep.REHEARSALS ? testsOf(DeepStep.TWINS).keySet() : Set.of(),
-                jvm.properties(),
-                deadline,
-                end,
-                patience,
-                setUpPatience))
-        .writeTo(session.path());
+    TestSelection selection = origin.selections.of(launch, containersOf(classes, pass));
+    return new TestPlan(
+        withPrerequisites(pass),
+        new TestPlan.Launch(
+            launch.framework(),
+            classes.stream().map(type -> type.engine).distinct().toList(),
+            // Tests that run in parallel may race with each other, which a baseline must cover.
+            (pass == DeepStep.RERUNS || launch.framework() != Framework.JUPITER)
+                ? selection
+                : selection.oneAtATime(),
+            pass.turn(),
+            pass == DeepStep.SHARING ? origin.holders.keySet() : Set.of(),
+            jvm.properties(),
+            deadline,
+            end,
+            patience,
+            setUpPatience,
+            steps.size() == 1 ? null : planOf(steps.subList(1, steps.size()), deadline)));
   }
 
   /** Returns the steps of this JVM, in their order. */
   List<DeepStep> steps() {
     return lastStarts.keySet().stream().map(task -> task.step).distinct().toList();
-  }
-
-  /** Returns the last step that runs one of these tests, or else the first step. */
-  DeepStep stepOf(Collection<String> tests) {
-    return steps().stream()
-        .filter(each -> !Collections.disjoint(testsOf(each).keySet(), tests))
-        .reduce(step, (earlier, later) -> later);
   }
 
   /** Returns the tests of a step, each with the time after which it does not start. */
@@ -246,8 +248,8 @@ final class Repetition implements AutoCloseable {
   }
 
   /** A test may start for as long as one that depends on it. */
-  private Map<String, Long> withPrerequisites() {
-    Map<String, Long> all = tests();
+  private Map<String, Long> withPrerequisites(DeepStep pass) {
+    Map<String, Long> all = new TreeMap<>(testsOf(pass));
     // In place, no worker can repeat the sequential tests whose state a concurrent one needs.
     if (isInPlace) {
       lastStarts.forEach(
@@ -266,20 +268,14 @@ final class Repetition implements AutoCloseable {
     return all;
   }
 
-  private List<String> containersOf(List<TestClass> classes) {
+  private List<String> containersOf(List<TestClass> classes, DeepStep pass) {
     return Stream.concat(
             classes.stream(),
-            withPrerequisites().keySet().stream()
+            withPrerequisites(pass).keySet().stream()
                 .flatMap(test -> Stream.ofNullable(origin.classOf(test))))
         .map(type -> type.name)
         .distinct()
         .toList();
-  }
-
-  private Map<String, Long> tests() {
-    Map<String, Long> all = new TreeMap<>();
-    tests.values().forEach(all::putAll);
-    return all;
   }
 
   /** Runs the JVM until it has ended, and then restores the files that it has changed. */

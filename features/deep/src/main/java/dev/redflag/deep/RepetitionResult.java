@@ -4,6 +4,7 @@ import dev.redflag.analysis.explore.Exploration;
 import dev.redflag.analysis.explore.ExploredTest;
 import dev.redflag.analysis.explore.Reason;
 import dev.redflag.analysis.finding.Failure;
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.run.Coverage;
 import dev.redflag.analysis.run.Notice;
 import dev.redflag.analysis.run.Run;
@@ -18,13 +19,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition has found, and what has become of the tests of one of its steps.
+ * What one step of a repetition has found, and what has become of its tests.
  *
  * @param finished the tests that have passed again
+ * @param started the tests that have got past the set-up of their class
  * @param leftOut by test that has had its turn in vain, the reason
  * @param details by test that is left out, the line at which it waited, or what its step says about
  *     it
@@ -37,6 +40,7 @@ record RepetitionResult(
     DeepStep step,
     Run run,
     Set<String> finished,
+    Set<String> started,
     Map<String, Miss> leftOut,
     Map<String, Reason> details,
     String cause,
@@ -52,23 +56,52 @@ record RepetitionResult(
           Notice.Kind.NOTHING_CHECKED);
 
   /**
-   * Reads the files of a repetition, which may still be running. Returns a result for each of its
-   * steps, in their order.
+   * Reads the files of a repetition, which may still be running. Returns a result for each step
+   * that it has begun, in their order.
    */
   static List<RepetitionResult> read(Repetition repetition, Tool tool, boolean hasEnded)
       throws IOException {
-    List<TestLog.Line> lines = repetition.log();
+    List<Pass> passes = Pass.split(repetition.log());
     SessionFolder.Outcome outcome = repetition.outcome();
     Run run = outcome.merged(tool);
     boolean hasNotStarted = hasEnded && outcome.attached() == 0;
-    return repetition.steps().stream()
-        .map(step -> of(repetition, step, lines, run, hasEnded, hasNotStarted))
-        .toList();
+    List<DeepStep> steps = repetition.steps().subList(0, passes.size());
+    Map<Integer, List<Finding>> findings =
+        run.findings().stream()
+            .collect(Collectors.groupingBy(finding -> passOf(finding, passes, repetition)));
+    List<RepetitionResult> results = new ArrayList<>();
+    for (int i = 0; i < steps.size(); i++) {
+      Run own = run.withFindings(findings.getOrDefault(i, List.of()));
+      results.add(
+          of(
+              repetition,
+              steps.get(i),
+              steps.get(steps.size() - 1),
+              passes.get(i).lines(),
+              own,
+              hasEnded,
+              hasNotStarted));
+    }
+    return results;
+  }
+
+  /** A finding that needs no guessed class does not belong to the second pass of twins. */
+  private static int passOf(Finding finding, List<Pass> passes, Repetition repetition) {
+    int pass = passes.size() - 1;
+    while (passes.get(pass).earlierIds().contains(finding.id())) {
+      pass--;
+    }
+    boolean needsNoGuess =
+        pass > 0
+            && repetition.steps().get(pass) == DeepStep.SHARING
+            && Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet()).isEmpty();
+    return needsNoGuess ? pass - 1 : pass;
   }
 
   private static RepetitionResult of(
       Repetition repetition,
       DeepStep step,
+      DeepStep reached,
       List<TestLog.Line> lines,
       Run run,
       boolean hasEnded,
@@ -78,7 +111,7 @@ record RepetitionResult(
     if (step == DeepStep.EXPLORATION && run.exploration() != null && hasEnded) {
       outcomes.addSearches(run.exploration().tests(), repetition.isInPlace);
     }
-    // Twins that follow rehearsals are skipped if the project's order of classes puts them first.
+    // A later pass leaves the tests that it could not run to a JVM of their own.
     if (hasEnded && step == repetition.step && !outcomes.misses().containsValue(Miss.HUNG)) {
       long now = System.currentTimeMillis();
       planned.entrySet().stream()
@@ -87,8 +120,8 @@ record RepetitionResult(
     }
     Map<String, Miss> missed = outcomes.misses();
     Set<String> passed = outcomes.passed();
-    DeepStep reached = repetition.stepOf(lines.stream().map(TestLog.Line::subject).toList());
-    Run kept = keptPartOf(run, repetition, reached, missed, hasNotStarted);
+
+    Run kept = keptPartOf(run, repetition, step, reached, missed, hasNotStarted);
     boolean hasChecked = !passed.isEmpty() || hasChecked(step, kept);
     boolean hasStoppedAfterPass = passed.stream().anyMatch(test -> missed.get(test) == Miss.HUNG);
     passed.removeAll(missed.keySet());
@@ -104,6 +137,7 @@ record RepetitionResult(
         step,
         kept,
         passed,
+        outcomes.started(),
         missed,
         details,
         outcomes.firstException(),
@@ -131,10 +165,10 @@ record RepetitionResult(
   private static Run keptPartOf(
       Run run,
       Repetition repetition,
+      DeepStep step,
       DeepStep reached,
       Map<String, Miss> missed,
       boolean hasNotStarted) {
-    DeepStep step = repetition.step;
     List<Notice> notices = new ArrayList<>();
     for (Notice notice : run.notices()) {
       if (notice.kind() == Notice.Kind.INCOMPLETE) {
@@ -161,7 +195,7 @@ record RepetitionResult(
                     0,
                     sharing.classes(),
                     null,
-                    repetition.steps().contains(DeepStep.TWINS) ? sharing.twins() : null)),
+                    step == DeepStep.TWINS ? sharing.twins() : null)),
         notices,
         step == DeepStep.EXPLORATION
             ? keptPartOf(
@@ -169,7 +203,7 @@ record RepetitionResult(
                 repetition.isInPlace && !repetition.origin.exploresInPlace,
                 missed)
             : null,
-        run.rehearsals(),
+        step == DeepStep.REHEARSALS ? run.rehearsals() : null,
         null);
   }
 

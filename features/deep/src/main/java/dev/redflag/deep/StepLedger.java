@@ -33,7 +33,7 @@ final class StepLedger {
   /** Why no test may have finished, if a fault of this step has cost one; else empty. */
   private String firstFault = "";
 
-  /** The tests that have finished only in a JVM of an earlier step. */
+  /** The tests that have finished only under the cheaper options of an earlier step. */
   private final Set<String> followers = new TreeSet<>();
 
   /** What the JVMs of this step have said about themselves. */
@@ -70,7 +70,7 @@ final class StepLedger {
       result.leftOut().keySet().stream().filter(result::hasCovered).forEach(finished::add);
     }
     missed.keySet().removeAll(finished);
-    if (hasOwnJvm) {
+    if (hasOwnJvm || repetition.checksAll()) {
       followers.removeAll(result.finished());
     } else {
       followers.addAll(result.finished());

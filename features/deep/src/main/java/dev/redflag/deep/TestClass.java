@@ -14,6 +14,9 @@ final class TestClass {
   /** An estimate of the time until a JVM with the agent starts its test framework. */
   private static final long BOOT_MILLIS = 2_000;
 
+  /** A set-up that takes this long starts an application. */
+  private static final long APPLICATION_MILLIS = 8_000;
+
   /** The classes that have shared a JVM, a framework and its settings, and may do so again. */
   record Launch(OrdinaryRun origin, String id, Framework framework, String settings) {}
 
@@ -82,6 +85,10 @@ final class TestClass {
   /** Returns the time from the start of a JVM to that of the first test. */
   long startMillis() {
     return BOOT_MILLIS + coldSetUp;
+  }
+
+  boolean startsApplication() {
+    return coldSetUp >= APPLICATION_MILLIS;
   }
 
   /** Returns true if an earlier class has paid for most of the start, as with a cached context. */

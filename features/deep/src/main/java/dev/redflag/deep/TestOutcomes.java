@@ -135,6 +135,14 @@ final class TestOutcomes {
     return new TreeSet<>(passed);
   }
 
+  /** Returns the tests that have passed or thrown themselves, and not only through their class. */
+  Set<String> started() {
+    return linesOf(Kind.PASSED, Kind.UNFINISHED)
+        .map(TestLog.Line::subject)
+        .filter(planned::contains)
+        .collect(Collectors.toSet());
+  }
+
   Map<String, Miss> misses() {
     return new TreeMap<>(misses);
   }

@@ -337,7 +337,7 @@ class AnswerTest {
     Change.LostGuard lock =
         new Change.LostGuard(
             "Cart", Set.of("Cart.add", "Tax.rate"), "removes the lock", "restore it");
-    Change change = new Change(Map.of(), Set.of(), Set.of(), Map.of(), List.of(lock));
+    Change change = new Change(Map.of(), Set.of(), Set.of(), Map.of(), List.of(lock), Set.of());
     Run run =
         runWith(
                 finding(Finding.Kind.FIELD, "Cart.total", null, "Cart.add", "Cart.add"),

@@ -12,7 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparisonTest {
   private static final Change CHANGE =
-      new Change(Map.of("Cart.add", Set.of()), Set.of(), Set.of(), Map.of("Cart", true), List.of());
+      new Change(
+          Map.of("Cart.add", Set.of()),
+          Set.of(),
+          Set.of(),
+          Map.of("Cart", true),
+          List.of(),
+          Set.of());
 
   private static Finding race(String variable, String method, String test) {
     Finding finding = AnswerTest.finding(Finding.Kind.FIELD, variable, null, method, method);

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -65,6 +66,8 @@ class DeepRunTest {
 
   /** Returns what a repetition logs for a test, or null if its JVM does not start. */
   private Function<String, String> outcome = test -> "PASSED\t" + test + "\t1 0";
+
+  private Function<String, String> inLaterPass = test -> outcome.apply(test);
 
   private Run reported = NOTHING;
   private Run ofBase = NOTHING;
@@ -130,19 +133,34 @@ class DeepRunTest {
       throw new IOException(e);
     }
     String step =
-        options.containsKey(Option.THREAD_SAFE)
+        !plan.launch().guessed().isEmpty()
             ? "sharing"
             : Stream.of(Option.ROWS, Option.TWINS, Option.EXPLORE)
                 .filter(options::containsKey)
                 .findFirst()
                 .orElseThrow()
                 .key();
-    repetitions.add(step + ' ' + String.join(" ", plan.launch().tests().containers()));
+    List<TestPlan> passes =
+        Stream.iterate(plan, Objects::nonNull, pass -> pass.launch().next()).toList();
+    repetitions.add(
+        step
+            + ' '
+            + passes.stream()
+                .map(pass -> String.join(" ", pass.launch().tests().containers()))
+                .collect(Collectors.joining(", then ")));
     optionsByStep.put(step, options);
     plans.put(step, plan);
     boolean isOnBase = jvm.classPath().contains(Path.of("/base"));
-    List<String> lines =
-        plan.lastStarts().keySet().stream().map(isOnBase ? outcomeOnBase : outcome).toList();
+    List<String> lines = new ArrayList<>();
+    for (TestPlan pass : passes) {
+      if (!lines.isEmpty()) {
+        lines.add("NEXT_PASS\t\t");
+      }
+      Function<String, String> ofPass = lines.isEmpty() ? outcome : inLaterPass;
+      pass.lastStarts().keySet().stream()
+          .map(isOnBase ? outcomeOnBase : ofPass)
+          .forEach(lines::add);
+    }
     if (!lines.contains(null)) {
       // A JVM ends with the test that it has stopped.
       long running = lines.stream().takeWhile(line -> !line.startsWith("STOPPED")).count();
@@ -226,7 +244,8 @@ class DeepRunTest {
   void aChangeRepeatsOnlyItsTestsAndNamesTheWritersThatWereNotChecked() throws Exception {
     List<String> writers = List.of("Cart.add", "Cart.clear", "Cart.mail", "Cart.pay");
     Change change =
-        new Change(Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Map.of(), List.of());
+        new Change(
+            Map.of(), Set.of("Cart.total"), Set.copyOf(writers), Map.of(), List.of(), Set.of());
     changes = withCopy(change);
     scanner =
         code ->
@@ -399,8 +418,8 @@ class DeepRunTest {
   void twinsThatCannotPayForAStartFollowTheRehearsalsAndSayWhatTheyMiss() throws Exception {
     passedWithALateStart();
     execute(Map.of());
-    assertThat(repetitions).containsExactly("rows Writes Reuses", "twins Writes");
-    assertThat(plans.get("rows").launch().followers()).containsExactly("Reuses#a");
+    assertThat(repetitions).containsExactly("rows Writes, then Reuses", "twins Writes");
+    assertThat(plans.get("rows").launch().next().lastStarts()).containsOnlyKeys("Reuses#a");
     assertThat(optionsByStep.get("rows"))
         .containsKeys(Option.TWINS, Option.ONLY_PROJECT)
         .doesNotContainKeys(Option.DEADLOCKS, Option.ATOMICITY);
@@ -414,7 +433,7 @@ class DeepRunTest {
     passedWithALateStart();
     execute(Map.of(Option.TOTAL, "10h"));
     assertThat(repetitions).hasSize(2);
-    assertThat(plans.get("rows").launch().followers()).isEmpty();
+    assertThat(plans.get("rows").launch().next()).isNull();
     assertThat(optionsByStep.get("rows")).doesNotContainKey(Option.TWINS);
   }
 
@@ -424,7 +443,7 @@ class DeepRunTest {
     execute(Map.of(Option.TOTAL, "50m"));
     assertThat(repetitions)
         .containsExactly(
-            "rows Writes Reuses", "twins Writes Restarts Starts Reuses", "rows Reuses");
+            "rows Writes, then Reuses", "twins Writes Restarts Starts Reuses", "rows Reuses");
     assertThat(answer).contains("Twins finished 4 of 4 tests.").doesNotContain("did not check");
   }
 
@@ -440,7 +459,7 @@ class DeepRunTest {
                 ? "PASSED\tWrites#a\t1 0\nHOST\tWrites#a\tx"
                 : "FAILED\t" + test + "\t";
     Run run = execute(Map.of());
-    assertThat(repetitions).containsExactly("rows Writes Reuses");
+    assertThat(repetitions).containsExactly("rows Writes, then Reuses");
     assertThat(Verdict.of(run, FailurePolicy.ALL)).isEqualTo(Verdict.CLEAN);
     assertThat(answer).contains("Twins left out 1 test, because it failed");
   }
@@ -477,14 +496,68 @@ class DeepRunTest {
                 Set.of(),
                 Set.of(),
                 Map.of("Cart", true, "Tax", false),
-                List.of()));
+                List.of(),
+                Set.of("Shop")));
     passed("A#a", 0, "ENTERED " + MethodMarks.of("Tax.rate"));
     passed("B#b", 0, "ENTERED " + MethodMarks.of("Cart.add"));
 
     execute(Map.of(Option.SINCE, "main"));
 
     assertThat(repetitions).containsExactly("twins B A", "sharing B");
-    assertThat(optionsByStep.get("sharing")).containsEntry(Option.THREAD_SAFE, "Cart");
+    assertThat(plans.get("sharing").launch().guessed()).containsOnly("Cart", "Shop");
+  }
+
+  /** Adds a change of an application, whose tests have something for every step. */
+  private void changeAnApplication() {
+    changes =
+        withCopy(
+            new Change(
+                Map.of("Cart.add", Set.of()),
+                Set.of(),
+                Set.of(),
+                Map.of("Cart", true),
+                List.of(),
+                Set.of()));
+    passed("A#writes", 20, entering("Cart.add"), "WRITER Cart.add");
+    passed("A#reads", 0, entering("Cart.add"));
+    passed("B#overlaps", 0, entering("Cart.add"), "CONCURRENT 1");
+  }
+
+  @Test
+  void aChangeStartsItsApplicationOnceAndChecksEverythingThere() throws Exception {
+    changeAnApplication();
+
+    execute(Map.of(Option.SINCE, "main"));
+
+    assertThat(repetitions).containsExactly("rows A, then B A, then B A");
+    assertThat(plans.get("rows").lastStarts()).containsOnlyKeys("A#writes");
+    assertThat(optionsByStep.get("rows"))
+        .containsKeys(Option.TWINS, Option.DEADLOCKS, Option.ATOMICITY)
+        .doesNotContainKey(Option.ONLY_PROJECT);
+    assertThat(answer)
+        .contains("Twins finished 3 of 3 tests.", "would start the application again: B#overlaps.")
+        .doesNotContain("did not check");
+  }
+
+  @Test
+  void aChangeWithItsOwnTotalGivesEachStepItsJvm() throws Exception {
+    changeAnApplication();
+
+    execute(Map.of(Option.SINCE, "main", Option.TOTAL, "1h"));
+
+    assertThat(repetitions).containsExactly("rows A", "twins B A", "sharing B A", "explore B");
+  }
+
+  @Test
+  void aClassWhoseSetUpFailsInALaterPassGetsItsOwnJvm() throws Exception {
+    changeAnApplication();
+    inLaterPass =
+        test -> test.startsWith("A#") ? "UNFINISHED\tA\tthe table exists" : outcome.apply(test);
+
+    execute(Map.of(Option.SINCE, "main"));
+
+    assertThat(repetitions).containsExactly("rows A, then B A, then B A", "twins A", "sharing A");
+    assertThat(answer).contains("Twins finished 3 of 3 tests.");
   }
 
   @Test
@@ -494,7 +567,7 @@ class DeepRunTest {
     passed("B#b", 0, "ENTERED 7");
     execute(Map.of());
     assertThat(repetitions).containsExactly("twins B A", "sharing B");
-    assertThat(optionsByStep.get("sharing")).containsEntry(Option.THREAD_SAFE, "com.acme.Notes");
+    assertThat(plans.get("sharing").launch().guessed()).containsOnly("com.acme.Notes");
     assertThat(optionsByStep.get("twins")).containsKeys(Option.DEADLOCKS, Option.ATOMICITY);
   }
 

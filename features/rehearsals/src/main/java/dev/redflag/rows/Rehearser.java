@@ -168,7 +168,7 @@ final class Rehearser implements RowEvents, Rehearsing {
         || !test.isRunningTest()
         || test.isTwin()
         || setting.rounds().isRunning()
-        || turnOf(test.name()) == Turn.TWINS) {
+        || !tests.observer().turn().allows(Turn.REHEARSALS)) {
       return;
     }
     Hidden.get(() -> Optional.ofNullable(choose(test, site, call.get())), Optional.<Chosen>empty())
@@ -317,11 +317,6 @@ final class Rehearser implements RowEvents, Rehearsing {
   @Override
   public void exclude(String test) {
     excluded.add(TestNames.methodOf(test));
-  }
-
-  @Override
-  public Turn turnOf(String name) {
-    return tests.observer().turnOf(name);
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.redflag.analysis.finding.GeneratedNames;
 import dev.redflag.analysis.finding.Remark;
 import dev.redflag.rows.call.ServiceCall;
 import dev.redflag.rows.instrument.ServiceCallWeaver;
-import dev.redflag.runtime.thread.TestCase;
 import dev.redflag.runtime.work.RunningTests;
 import dev.redflag.twins.shared.CodeRoles;
 import java.util.Map;
@@ -92,8 +91,7 @@ final class UncomparedWriters {
 
   /** Notes that the current thread writes to a database. */
   void onWrite() {
-    TestCase test = RunningTests.sole();
-    if (test != null && tests.observer().turnOf(test.name()) == Turn.TWINS) {
+    if (!tests.observer().turn().allows(Turn.REHEARSALS)) {
       return;
     }
     String method = RunningTests.isAnyRunning() ? entry() : "";

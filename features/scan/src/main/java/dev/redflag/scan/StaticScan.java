@@ -145,9 +145,12 @@ public final class StaticScan {
             .filter(candidate -> base.obstacle() == null && !isNew.test(candidate))
             .map(Candidate::variable)
             .toList();
+    List<Candidate> listed = new ArrayList<>(all.candidates().stream().filter(isNew).toList());
+    LostGuards.ofUnnamedLocks(code, change, listed)
+        .forEach(each -> listed.add(each.withSuppression(known.coveringId(each))));
     return new Scan(
         checked,
-        all.candidates().stream().filter(isNew).toList(),
+        listed,
         code.skipped(),
         limited,
         new Scan.Since(diff.revision(), change, ChangedWriters.in(walk, change), older));

@@ -368,6 +368,63 @@ class ChangeTest {
         .isEqualTo(loss.isEmpty() ? List.of() : List.of(loss));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"synchronized void point", "synchronized List<String> cached"})
+  void aRemovedLockIsACandidateEvenIfTheClassHasOlderRaces(String locked) throws Exception {
+    String tree =
+        """
+        package shop;
+        import java.util.*;
+        public class Tree {
+          private Object pointer;
+          private List<String> cache;
+          public synchronized void point(Object to) { pointer = to; }
+          public synchronized Object pointer() { return pointer; }
+          public synchronized List<String> cached() { if (cache == null) { fill(); } return cache; }
+          private void fill() { cache = List.of("a"); }
+          public void append(String name) { cache = cache == null ? List.of() : List.of(name); }
+        }
+        """;
+    write("a module/src/shop/Tree.java", tree);
+    commitAsBase();
+    write("a module/src/shop/Tree.java", tree.replace(locked, locked.replace("synchronized ", "")));
+
+    assertThat(scan(true).candidates())
+        .extracting(Candidate::variable)
+        .containsExactly(locked.endsWith("point") ? "shop.Tree.pointer" : "shop.Tree.cache");
+  }
+
+  @Test
+  void aLockThatMovesToTheCallerIsNoCandidate() throws Exception {
+    String till =
+        "package shop; public class Till { private int total; public %s void add() { count(); } private %s void count() { total++; } }";
+    write("a module/src/shop/Till.java", till.formatted("", "synchronized"));
+    commitAsBase();
+    write("a module/src/shop/Till.java", till.formatted("synchronized", ""));
+
+    assertThat(scan(true).candidates()).isEmpty();
+  }
+
+  @Test
+  void onlyAClassThatLosesAGuardHasHolders() throws Exception {
+    String meters =
+        """
+        package shop;
+        interface Meter {}
+        class Count implements Meter { int n; synchronized void add() { n++; } }
+        class Bucket { java.util.Map<String, Meter> meters; }
+        class Service { Bucket bucket; }
+        class Registry { static Count all; Object other; }
+        """;
+    write("a module/src/shop/Count.java", meters);
+    commitAsBase();
+    write("a module/src/shop/Count.java", meters.replace("n++", "n--"));
+    assertThat(change().holders()).isEmpty();
+
+    write("a module/src/shop/Count.java", meters.replace("synchronized ", ""));
+    assertThat(change().holders()).containsOnly("shop.Bucket", "shop.Service");
+  }
+
   @Test
   void theScanListsOnlyTheCandidatesOfTheChange() throws Exception {
     write(CART, SOURCE.replace("volatile ", ""));

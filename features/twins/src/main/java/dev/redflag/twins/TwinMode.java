@@ -119,7 +119,8 @@ public final class TwinMode implements ClassFileTransformer, Feature {
                 () -> CodeOrigin.loadedClasses(instrumentation),
                 !scheduled && !Debugger.isPresent());
         TwinSelection selection =
-            new TwinSelection(options.twins(), log, rounds, classes, this::instrument);
+            new TwinSelection(
+                options.twins(), log, rounds, classes, this::instrument, tests::observer);
         known = new Parts(roles, log, rounds, selection);
         parts = known;
       }

@@ -7,9 +7,8 @@ import dev.redflag.agent.tests.RaceFailure;
 import dev.redflag.agent.tests.Reflective;
 import dev.redflag.agent.tests.TestAnnotations;
 import dev.redflag.agent.tests.TestExtension;
+import dev.redflag.agent.tests.TestObserver;
 import dev.redflag.agent.tests.TestObserver.Turn;
-import dev.redflag.runtime.thread.Threads;
-import dev.redflag.runtime.thread.Work;
 import dev.redflag.twins.round.GlobalMocks;
 import dev.redflag.twins.round.Rehearsing;
 import dev.redflag.twins.round.Round;
@@ -25,6 +24,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +48,7 @@ public final class TwinSelection {
   private final Rounds rounds;
 
   private final Runnable instrument;
+  private final Supplier<TestObserver> observer;
   private final GlobalMocks globalMocks = new GlobalMocks();
   private final ClassValue<SwappedDoubles> swappedDoubles;
 
@@ -57,7 +58,13 @@ public final class TwinSelection {
 
   /** Creates the selection, given what instruments the project before the first twins. */
   public TwinSelection(
-      TwinOptions options, TwinLog log, Rounds rounds, ClassRoles classes, Runnable instrument) {
+      TwinOptions options,
+      TwinLog log,
+      Rounds rounds,
+      ClassRoles classes,
+      Runnable instrument,
+      Supplier<TestObserver> observer) {
+    this.observer = observer;
 
     this.swappedDoubles = SwappedDoubles.byClass(classes);
     this.options = options;
@@ -74,8 +81,9 @@ public final class TwinSelection {
    */
   public boolean prepare(
       Class<?> type, Method method, SecondInstance second, BooleanSupplier hasObstacle) {
+    Hidden.run(this::followGuess);
     String mark = Hidden.get(() -> markOf(type, method), "");
-    if (isSelectedByOption(second.test()) || mark.equals(TWINS)) {
+    if (isSelectedByOption() || mark.equals(TWINS)) {
       Hidden.run(instrument);
       boolean runsOnce =
           Hidden.get(
@@ -109,14 +117,19 @@ public final class TwinSelection {
     return mode;
   }
 
+  private void followGuess() {
+    rounds.guess(observer.get().guessedClasses());
+  }
+
   private Mode modeOf(
       Class<?> type, @Nullable Method method, String name, @Nullable String obstacle) {
+    followGuess();
     String mark = markOf(type, method);
     Rehearsing rehearsing = rounds.rehearsing();
     if (rehearsing != null && (isExcluded(type, name, mark) || globalMocks.get(type))) {
       rehearsing.exclude(name);
     }
-    if (!isSelectedByOption(name) && !mark.equals(TWINS)) {
+    if (!isSelectedByOption() && !mark.equals(TWINS)) {
       return Mode.ONCE;
     }
     String always = whyOnce(type, method, name, mark);
@@ -131,10 +144,11 @@ public final class TwinSelection {
     return Mode.ONCE;
   }
 
-  /** Returns true if the option {@code twins} selects a test, so that it needs no annotation. */
-  private boolean isSelectedByOption(String name) {
-    Rehearsing rehearsing = rounds.rehearsing();
-    return options.all() && (rehearsing == null || rehearsing.turnOf(name) != Turn.REHEARSALS);
+  /**
+   * Returns true if the option {@code twins} selects the tests, so that they need no annotation.
+   */
+  private boolean isSelectedByOption() {
+    return options.all() && observer.get().turn().allows(Turn.TWINS);
   }
 
   /** Returns why a test runs once even if it is marked, as a clause, or else null. */
@@ -186,9 +200,7 @@ public final class TwinSelection {
 
   /** Returns true if a failure of the current thread's test is to be reported as a skip. */
   public boolean excuses(Throwable failure) {
-    Work work = Threads.current().history.work;
-    return (isSelectedByOption(work == null ? "" : work.test().name())
-            || rehearsalsBeforeFailure() != null)
+    return (isSelectedByOption() || rehearsalsBeforeFailure() != null)
         && decided.get() != Mode.STRICT
         && !(failure instanceof RaceFailure)
         && !(failure instanceof TestExtension.NotRun);
@@ -210,7 +222,7 @@ public final class TwinSelection {
 
   /** Ends the current thread's test, and counts it with this reason if no adapter has seen it. */
   public void finish(String test, String reason) {
-    if (decided.get() == null && isSelectedByOption(test)) {
+    if (decided.get() == null && isSelectedByOption()) {
       Hidden.run(() -> log.addNotTwinned(test, reason));
     }
     decided.remove();

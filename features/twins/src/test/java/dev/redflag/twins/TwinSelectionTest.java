@@ -49,7 +49,8 @@ class TwinSelectionTest {
         log,
         rounds,
         new ClassRoles(BuildLayout.UNKNOWN),
-        () -> {});
+        () -> {},
+        () -> TestObserver.NONE);
   }
 
   private static Mode decide(TwinSelection selection, String method, String obstacle)

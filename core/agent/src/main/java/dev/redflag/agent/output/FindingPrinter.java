@@ -13,6 +13,7 @@ import dev.redflag.runtime.race.RaceRecord;
 import dev.redflag.runtime.race.RaceSink;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -64,6 +65,11 @@ public final class FindingPrinter implements RaceSink {
   @Override
   public void race(RaceRecord record, boolean repeat) {
     report(findings.add(record).withCount(repeat ? 0 : 1), record);
+  }
+
+  /** Returns the ids of this JVM's findings so far. */
+  public List<String> ids() {
+    return findings.all().stream().map(Finding::id).toList();
   }
 
   /** Reports a finding that a worker JVM has made for this one. */

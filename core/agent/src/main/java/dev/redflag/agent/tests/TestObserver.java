@@ -1,6 +1,7 @@
 package dev.redflag.agent.tests;
 
 import dev.redflag.runtime.thread.TestCase;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the tests of a JVM, and may leave some out. Callers have the detector's hooks off. */
@@ -8,12 +9,18 @@ public interface TestObserver {
   /** The observer that changes nothing. */
   TestObserver NONE = new TestObserver() {};
 
-  /** How a test is repeated if the options ask for both rehearsals and twins. */
+  /** What may repeat a test, if the options ask for more than one kind of repetition. */
   enum Turn {
-    /** The JVM has only one of the two options. */
+    /** The options alone decide. */
     EITHER,
     REHEARSALS,
-    TWINS
+    TWINS,
+    NEITHER;
+
+    /** Returns true if this turn leaves a test to one kind of repetition. */
+    public boolean allows(Turn kind) {
+      return this == EITHER || this == kind;
+    }
   }
 
   /** What twins or rehearsals have made of one invocation of a test. */
@@ -69,8 +76,13 @@ public interface TestObserver {
     return false;
   }
 
-  /** Returns the turn of a test or a container. It takes no lock, so the hooks may be on. */
-  default Turn turnOf(String name) {
+  /** Returns the turn of the tests that run now. It takes no lock, so the hooks may be on. */
+  default Turn turn() {
     return Turn.EITHER;
+  }
+
+  /** Returns the classes that twins now share although nothing declares them thread-safe. */
+  default Set<String> guessedClasses() {
+    return Set.of();
   }
 }

@@ -1,6 +1,7 @@
 package dev.redflag.agent.tests;
 
 import dev.redflag.runtime.thread.TestCase;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Two observers, either of which may leave a test out. */
@@ -62,8 +63,12 @@ record TestObservers(TestObserver first, TestObserver second) implements TestObs
   }
 
   @Override
-  public Turn turnOf(String name) {
-    Turn turn = first.turnOf(name);
-    return turn == Turn.EITHER ? second.turnOf(name) : turn;
+  public Turn turn() {
+    return first.turn() == Turn.EITHER ? second.turn() : first.turn();
+  }
+
+  @Override
+  public Set<String> guessedClasses() {
+    return first.guessedClasses().isEmpty() ? second.guessedClasses() : first.guessedClasses();
   }
 }

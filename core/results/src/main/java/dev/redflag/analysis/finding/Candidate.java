@@ -123,10 +123,20 @@ public record Candidate(
 
   /** Returns this candidate with another suppression and proof. */
   public Candidate withStatus(@Nullable String newSuppression, @Nullable String finding) {
-    return with(fix, newSuppression, finding);
+    return with(undeclaredClass, reason, fix, newSuppression, finding);
   }
 
-  private Candidate with(String fix, @Nullable String newSuppression, @Nullable String finding) {
+  /** Returns this candidate with another explanation, given the class that twins must share. */
+  public Candidate withExplanation(@Nullable String undeclaredClass, String reason, String fix) {
+    return with(undeclaredClass, reason, fix, suppression, provedBy);
+  }
+
+  private Candidate with(
+      @Nullable String undeclaredClass,
+      String reason,
+      String fix,
+      @Nullable String newSuppression,
+      @Nullable String finding) {
     return new Candidate(
         variable,
         object,
@@ -147,7 +157,7 @@ public record Candidate(
   public Candidate withProof(@Nullable Finding finding) {
     return finding == null
         ? withStatus(suppression, null)
-        : with(Advice.of(finding), suppression, finding.id());
+        : with(undeclaredClass, reason, Advice.of(finding), suppression, finding.id());
   }
 
   /**

@@ -25,14 +25,17 @@ import java.util.stream.Stream;
  * @param users the methods that use such a field, or that call a changed method without a body
  * @param classes the changed classes that have state, each with whether the base has it too
  * @param lostGuards the protection that the base has, and the changed code lacks
+ * @param holders the classes whose fields lead to a class that has lost such protection
  */
 public record Change(
     Map<String, Set<Integer>> methods,
     Set<String> fields,
     Set<String> users,
     Map<String, Boolean> classes,
-    List<LostGuard> lostGuards) {
-  public static final Change NONE = new Change(Map.of(), Set.of(), Set.of(), Map.of(), List.of());
+    List<LostGuard> lostGuards,
+    Set<String> holders) {
+  public static final Change NONE =
+      new Change(Map.of(), Set.of(), Set.of(), Map.of(), List.of(), Set.of());
 
   private static final Pattern LINE = Pattern.compile(":(\\d{1,9})\\)$");
 
@@ -52,6 +55,7 @@ public record Change(
     users = Set.copyOf(users);
     classes = Map.copyOf(classes);
     lostGuards = List.copyOf(lostGuards);
+    holders = Set.copyOf(holders);
   }
 
   public Change plus(Change other) {
@@ -60,7 +64,8 @@ public record Change(
         union(fields, other.fields),
         union(users, other.users),
         union(classes, other.classes),
-        Stream.concat(lostGuards.stream(), other.lostGuards.stream()).distinct().toList());
+        Stream.concat(lostGuards.stream(), other.lostGuards.stream()).distinct().toList(),
+        union(holders, other.holders));
   }
 
   private static <V> Map<String, V> union(Map<String, V> one, Map<String, V> other) {

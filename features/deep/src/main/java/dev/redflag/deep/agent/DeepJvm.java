@@ -91,6 +91,7 @@ final class DeepJvm {
               launch,
               watch,
               run.context().tests(),
+              run.context().printer(),
               run.options().explore().inPlace(),
               new Undo(run.options().deep())));
     }

@@ -1,6 +1,7 @@
 package dev.redflag.deep.agent;
 
 import dev.redflag.agent.lifecycle.OwnThread;
+import dev.redflag.agent.output.FindingPrinter;
 import dev.redflag.agent.tests.TestFailures;
 import dev.redflag.agent.tests.TestTracker;
 import dev.redflag.repeat.guard.Undo;
@@ -12,9 +13,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The main program of a repetition: it runs the planned classes, and stops a test that hangs. */
+/** The main program of a repetition: it runs the planned passes, and stops a test that hangs. */
 record RepeatedTests(
-    TestPlan.Launch launch, TestWatch watch, TestFailures tests, boolean isInPlace, Undo undo)
+    TestPlan.Launch launch,
+    TestWatch watch,
+    TestFailures tests,
+    FindingPrinter findings,
+    boolean isInPlace,
+    Undo undo)
     implements Runnable {
   private static final long POLL_MILLIS = 500;
 
@@ -33,22 +39,38 @@ record RepeatedTests(
           OwnThread.start("Redflag deadline", () -> TestTracker.unobserved(own -> supervise(main)));
           return null;
         });
-    try {
-      TestLauncher.of(launch.framework(), launch.engines()).run(launch.tests());
-    } catch (InvocationTargetException e) {
-      reportFailure(Objects.requireNonNullElse(e.getCause(), e));
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
-      reportFailure(e);
+    run(launch);
+    TestPlan next = launch.next();
+    while (next != null && !TestTracker.unobserved(t -> watch.isStopped())) {
+      TestPlan plan = next;
+      TestTracker.unobserved(
+          t -> {
+            watch.beginPass(plan, findings.ids());
+            return null;
+          });
+      TestPlan.Launch pass = Objects.requireNonNull(plan.launch());
+      run(pass);
+      next = pass.next();
     }
     System.exit(0); // Tests may leave threads behind.
   }
 
+  private void run(TestPlan.Launch pass) {
+    try {
+      TestLauncher.of(pass.framework(), pass.engines()).run(pass.tests());
+    } catch (InvocationTargetException e) {
+      reportFailure(pass, Objects.requireNonNullElse(e.getCause(), e));
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      reportFailure(pass, e);
+    }
+  }
+
   @SuppressWarnings("CatchAndPrintStackTrace") // This JVM's output is the log of the repetitions.
-  private void reportFailure(Throwable failure) {
+  private void reportFailure(TestPlan.Launch pass, Throwable failure) {
     failure.printStackTrace();
     TestTracker.unobserved(
         t -> {
-          launch.tests().containers().forEach(container -> watch.onFailure(container, failure));
+          pass.tests().containers().forEach(container -> watch.onFailure(container, failure));
           return null;
         });
   }
@@ -85,7 +107,7 @@ record RepeatedTests(
     try {
       undo.restore();
     } catch (IOException e) {
-      reportFailure(e);
+      reportFailure(launch, e);
     }
   }
 
@@ -95,7 +117,7 @@ record RepeatedTests(
     return watchdog.isOverdue(
         threads.hasOwnLimit() ? new Object() : phase,
         threads.stacks(),
-        launch.patience().getOrDefault(phase.test(), launch.setUpPatience()),
+        watch.patienceIn(phase),
         System.nanoTime() / 1_000_000);
   }
 

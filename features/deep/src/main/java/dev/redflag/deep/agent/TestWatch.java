@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
@@ -39,7 +40,7 @@ final class TestWatch implements TestObserver {
   final byte[] entered;
 
   private final TestLog log;
-  private final @Nullable TestPlan plan;
+  private volatile @Nullable TestPlan plan;
 
   /** A worker of exploration runs what it is asked for, and its test JVM logs the results. */
   private final boolean isWorker;
@@ -53,7 +54,6 @@ final class TestWatch implements TestObserver {
   private final Set<String> admittedClasses = new HashSet<>();
 
   private final Set<String> ended = new HashSet<>();
-  private final StepOrder order;
 
   private String lastAdmitted = "";
   private long lastEnd = now();
@@ -66,14 +66,23 @@ final class TestWatch implements TestObserver {
     this.plan = plan;
     this.isWorker = isWorker;
     this.entered = new byte[isRecorded ? MethodMarks.COUNT : 0];
-    this.order =
-        (plan == null || plan.launch() == null)
-            ? new StepOrder(Map.of(), Set.of())
-            : new StepOrder(plan.lastStarts(), plan.launch().followers());
   }
 
   private static long now() {
     return System.currentTimeMillis();
+  }
+
+  /** Follows the plan of the next pass, given the ids of the findings so far. */
+  synchronized void beginPass(TestPlan next, List<String> findingIds) {
+    plan = next;
+    admittedClasses.clear();
+    ended.clear();
+    log.addNextPass(findingIds);
+  }
+
+  private TestPlan.@Nullable Launch launch() {
+    TestPlan current = plan;
+    return current == null ? null : current.launch();
   }
 
   synchronized boolean hasStartedTest() {
@@ -87,6 +96,16 @@ final class TestWatch implements TestObserver {
         && running.keySet().stream().noneMatch(TestCase::isRunningTest)
         && plan.lastStarts().entrySet().stream()
             .allMatch(test -> ended.contains(test.getKey()) || now() > test.getValue());
+  }
+
+  /** Returns how long the running test or set-up may wait at one line, in milliseconds. */
+  long patienceIn(Phase phase) {
+    TestPlan.Launch launch = Objects.requireNonNull(launch());
+    return launch.patience().getOrDefault(phase.test(), launch.setUpPatience());
+  }
+
+  synchronized boolean isStopped() {
+    return isStopped;
   }
 
   synchronized Phase phase() {
@@ -124,7 +143,7 @@ final class TestWatch implements TestObserver {
     if (lastStart > 0 && launch != null && !hasStartedTest) {
       lastStart = Math.max(lastStart, launch.deadline());
     }
-    boolean isLeftOut = isStopped || now() > lastStart || order.isTooEarly(name, now());
+    boolean isLeftOut = isStopped || now() > lastStart;
     if (!isLeftOut) {
       lastAdmitted = TestId.classOf(TestPlan.keyOf(name));
     }
@@ -136,7 +155,7 @@ final class TestWatch implements TestObserver {
 
   @Override
   public boolean isUnselected(String id) {
-    TestPlan.Launch launch = plan == null ? null : plan.launch();
+    TestPlan.Launch launch = launch();
     // Only TestNG's own ids are the same in a worker, which runs a class without its suite.
     return launch != null
         && (!isWorker || launch.framework() == Framework.TESTNG)
@@ -145,15 +164,22 @@ final class TestWatch implements TestObserver {
   }
 
   @Override
-  public Turn turnOf(String name) {
-    return order.of(name);
+  public Turn turn() {
+    TestPlan.Launch launch = launch();
+    return launch == null ? Turn.EITHER : launch.turn();
+  }
+
+  @Override
+  public Set<String> guessedClasses() {
+    TestPlan.Launch launch = launch();
+    return launch == null ? Set.of() : launch.guessed();
   }
 
   @Override
   public synchronized void onStart(TestCase test) {
     events++;
     JvmHook.onTestStart();
-    order.onStart(test.name());
+
     running.put(test, new Start(now(), new HeapProbe()));
     causes.onStart(test);
     if (test.isRunningTest()) {

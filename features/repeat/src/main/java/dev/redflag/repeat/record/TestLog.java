@@ -97,6 +97,8 @@ public final class TestLog {
     CODE,
     /** The directory or jar holds test code of the project. */
     TEST_CODE,
+    /** The next pass of the JVM begins. The value has the ids of the findings so far. */
+    NEXT_PASS,
     /** The test or the class took too long, and was stopped at the line in the value. */
     STOPPED
   }
@@ -151,6 +153,12 @@ public final class TestLog {
     } catch (IOException e) {
       RunNotices.add(Notice.Kind.INCOMPLETE, "a JVM could not log its tests (" + e + ").");
     }
+  }
+
+  /** Begins the lines of the next pass, which may repeat earlier ones. */
+  public synchronized void addNextPass(List<String> findingIds) {
+    written.clear();
+    add(Kind.NEXT_PASS, "", String.join(" ", findingIds));
   }
 
   public void addEffect(String test, Effect effect) {

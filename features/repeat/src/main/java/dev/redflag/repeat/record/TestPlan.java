@@ -3,6 +3,7 @@ package dev.redflag.repeat.record;
 import com.google.gson.Gson;
 import dev.redflag.agent.mode.frameworks.adapter.Framework;
 import dev.redflag.agent.tests.TestId;
+import dev.redflag.agent.tests.TestObserver.Turn;
 import dev.redflag.analysis.finding.Printable;
 import dev.redflag.repeat.launch.TestSelection;
 import dev.redflag.text.TestNames;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tests that one JVM repeats. Any other test is skipped.
+ * The tests that a JVM repeats in one pass. Any other test is skipped.
  *
  * @param lastStarts by the {@linkplain #keyOf key} of a test, the time after which it does not
  *     start, in milliseconds since the epoch; empty if every test may run
@@ -41,23 +42,27 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
    * How a JVM that Redflag has started runs its tests.
    *
    * @param tests what the framework may run
-   * @param followers the tests that run as twins after all others were rehearsed
+   * @param turn what repeats the tests
+   * @param guessed the classes that twins share although nothing declares them thread-safe
    * @param properties the system properties to set first
    * @param deadline until when the first test may start, because the start is then paid for
    * @param end when a test that still runs is stopped
    * @param patience by test, how many milliseconds it may wait at one line
    * @param setUpPatience how long a set-up or a tear-down may do so
+   * @param next the pass that follows in the same JVM, which keeps its application
    */
   public record Launch(
       Framework framework,
       List<String> engines,
       TestSelection tests,
-      Set<String> followers,
+      Turn turn,
+      Set<String> guessed,
       Map<String, String> properties,
       long deadline,
       long end,
       Map<String, Long> patience,
-      long setUpPatience) {}
+      long setUpPatience,
+      @Nullable TestPlan next) {}
 
   public TestPlan {
     lastStarts = new TreeMap<>(lastStarts);

@@ -41,7 +41,7 @@ final class ChangedMembers {
     after.forEach((name, type) -> members.addFields(comparable(before.get(name), type), type));
     after.forEach((name, type) -> members.addClass(before.get(name), type));
     return new Change(
-        members.methods, members.fields, Set.of(), members.classes, members.lostGuards);
+        members.methods, members.fields, Set.of(), members.classes, members.lostGuards, Set.of());
   }
 
   /** An annotation such as {@code @Singleton} changes every member, as if the class were new. */
@@ -138,9 +138,14 @@ final class ChangedMembers {
     }
   }
 
-  /** Returns a change with the methods in some code that use its fields or its abstract methods. */
+  /**
+   * Returns a change with the methods in some code that use its fields or its abstract methods, and
+   * with the holders of the classes that have lost a guard.
+   */
   static Change withUsers(Change change, List<Path> code) throws IOException {
-    if (change.fields().isEmpty() && !change.methods().containsValue(Set.of())) {
+    if (change.fields().isEmpty()
+        && change.lostGuards().isEmpty()
+        && !change.methods().containsValue(Set.of())) {
       return change;
     }
     List<ClassNode> types = new ArrayList<>();
@@ -161,7 +166,9 @@ final class ChangedMembers {
         }
       }
     }
-    return change.plus(new Change(Map.of(), Set.of(), users, Map.of(), List.of()));
+    return change.plus(
+        new Change(
+            Map.of(), Set.of(), users, Map.of(), List.of(), Holders.of(change.unguarded(), types)));
   }
 
   private static boolean uses(

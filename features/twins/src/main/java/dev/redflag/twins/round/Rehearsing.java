@@ -1,15 +1,11 @@
 package dev.redflag.twins.round;
 
-import dev.redflag.agent.tests.TestObserver.Turn;
 import org.jspecify.annotations.Nullable;
 
 /** What the twins need to know about the rehearsals of the option {@code rows}. */
 public interface Rehearsing {
   /** Keeps the calls of a test from being rehearsed. */
   void exclude(String test);
-
-  /** Returns how a test or a container is repeated if the option {@code twins} is on too. */
-  Turn turnOf(String name);
 
   /** Returns the handler that the current thread is to use for a mock. */
   Object handlerOf(Object handler, Object settings, @Nullable Object invocation);

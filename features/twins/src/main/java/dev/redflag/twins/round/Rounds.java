@@ -13,6 +13,7 @@ import dev.redflag.twins.roots.Ruling;
 import dev.redflag.twins.shared.CodeRoles;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -124,6 +125,13 @@ public final class Rounds implements RaceScreen {
     } catch (RuntimeException | Error e) {
       end();
       throw e;
+    }
+  }
+
+  /** Shares these classes from now on. Their new objects deserve new meetings. */
+  public void guess(Set<String> classNames) {
+    if (roles.guess(classNames)) {
+      Arrays.fill(attempts, (char) 0);
     }
   }
 

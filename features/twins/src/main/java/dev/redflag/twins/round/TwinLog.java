@@ -52,6 +52,9 @@ public final class TwinLog {
 
   /** Counts a test, given the classes of which each twin had its own instances. */
   synchronized void addTwinned(String test, boolean hasShared, Set<Class<?>> classes) {
+    if (isGuessing()) {
+      return;
+    }
     twinned++;
     overlapped.add(test);
     sharedInstance |= hasShared;
@@ -65,6 +68,11 @@ public final class TwinLog {
         unshared.merge(name, test.startsWith(name) ? 4 : 1, Integer::sum);
       }
     }
+  }
+
+  /** The summary counts each test once, so it leaves out the second pass of twins. */
+  private boolean isGuessing() {
+    return !observer.get().guessedClasses().isEmpty();
   }
 
   /** Notes that both twins of a test have ended without a failure. */
@@ -85,7 +93,9 @@ public final class TwinLog {
 
   /** Counts a test that did not run in two threads at once. */
   public synchronized void addNotTwinned(String test, String reason) {
-    notTwinned.add(new Remark(test, reason));
+    if (!isGuessing()) {
+      notTwinned.add(new Remark(test, reason));
+    }
     observer.get().onOutcome(test, Outcome.NOT_TWINNED, reason);
     if (verbose) {
       StandardError.say(Printable.of(test + " is not twinned, because " + reason + "."));
@@ -96,9 +106,11 @@ public final class TwinLog {
   public String addUnfinished(String test, Throwable failure) {
     String shown = Remark.reasonOf(failure);
     synchronized (this) {
-      unfinished.add(new Remark(test, shown));
-      if (TwinFailures.isAssertion(failure) && overlapped.contains(test)) {
-        failedAssertions.add(test);
+      if (!isGuessing()) {
+        unfinished.add(new Remark(test, shown));
+        if (TwinFailures.isAssertion(failure) && overlapped.contains(test)) {
+          failedAssertions.add(test);
+        }
       }
     }
     Hidden.run(

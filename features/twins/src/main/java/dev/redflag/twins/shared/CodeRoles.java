@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +41,8 @@ public final class CodeRoles {
           return new Sharing(readIntent(type), new CopyOnWriteArrayList<>());
         }
       };
+
+  private volatile Set<String> guessed = Set.of();
 
   /** Creates the table, given the patterns of the option thread-safe. */
   public CodeRoles(NamePattern declared) {
@@ -100,8 +103,20 @@ public final class CodeRoles {
     }
   }
 
+  /**
+   * Shares these classes of main code and their subclasses too. Returns true if that is a change.
+   */
+  public boolean guess(Set<String> classNames) {
+    boolean isChange = !guessed.equals(classNames);
+    guessed = classNames;
+    return isChange;
+  }
+
   /** Returns whether and why an object is meant to be shared. */
   public Intent intentOf(Object object) {
+    if (isGuessed(object.getClass())) {
+      return Intent.THREAD_SAFE;
+    }
     Sharing known = sharing.get(object.getClass());
     if (known.intent == Intent.NONE) {
       for (WeakReference<Object> singleton : known.singletons) {
@@ -123,9 +138,19 @@ public final class CodeRoles {
   /** Records that a spy stands for the class that Mockito has extended. */
   public void addSpy(Object spy) {
     Class<?> type = spy.getClass();
-    if (isMockOrTest(type) && sharing.get(type.getSuperclass()).intent != Intent.NONE) {
+    if (isMockOrTest(type)
+        && (sharing.get(type.getSuperclass()).intent != Intent.NONE
+            || isGuessed(type.getSuperclass()))) {
       markShared(spy);
     }
+  }
+
+  private boolean isGuessed(Class<?> type) {
+    Class<?> main = guessed.isEmpty() ? null : mainClassOf(type);
+    while (main != null && !guessed.contains(main.getName())) {
+      main = mainClassOf(main.getSuperclass());
+    }
+    return main != null;
   }
 
   private void markShared(Object instance) {
