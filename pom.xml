@@ -75,6 +75,7 @@
     <module>testing/testkit</module>
     <module>testing/corpus</module>
     <module>testing/benchmarks</module>
+    <module>testing/bench-driver</module>
     <module>testing/it</module>
   </modules>
 

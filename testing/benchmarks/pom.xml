@@ -13,6 +13,7 @@
   <artifactId>redflag-benchmarks</artifactId>
   <description>Benchmark programs and hook micro-benchmarks. Never published.</description>
 
+  <!-- The programs stay at Java 17, because tests and benchmarks run them on every supported JDK. -->
   <properties>
     <!-- The last that runs on Java 17. -->
     <lucene.version>9.12.3</lucene.version>

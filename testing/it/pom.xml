@@ -75,10 +75,10 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Nor are the benchmark programs, which the profile soak runs. -->
+    <!-- Nor are the benchmark programs and their driver, which some tests run. -->
     <dependency>
       <groupId>dev.redflag</groupId>
-      <artifactId>redflag-benchmarks</artifactId>
+      <artifactId>redflag-bench-driver</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -14,6 +14,8 @@
   <description>jcstress tests of the runtime's lock-free code. Built only with -P jcstress. Never published.</description>
 
   <properties>
+    <maven.compiler.source>25</maven.compiler.source>
+    <maven.compiler.target>25</maven.compiler.target>
     <jcstress.options>-m quick</jcstress.options>
   </properties>
 

@@ -14,6 +14,13 @@ final class BenchmarkJvm {
 
   private BenchmarkJvm() {}
 
+  /** Returns a JVM for the driver, which needs the JDK of the build. */
+  static ForkedJvm ofDriver() throws IOException {
+    return of(Jdk.running())
+        .classPath(Path.of("../bench-driver/target/classes"))
+        .option("-Dredflag.root=../..");
+  }
+
   static ForkedJvm of(Jdk jdk) throws IOException {
     String libraries = Files.readString(BENCHMARKS.resolve("classpath")).strip();
     return ForkedJvm.of(jdk)

@@ -40,8 +40,6 @@ class ProfileIT {
   }
 
   private static Outcome bench(String... words) throws IOException {
-    return BenchmarkJvm.of(Jdk.all().get(0))
-        .option("-Dredflag.root=../..")
-        .run("dev.redflag.benchmarks.drive.Bench", words);
+    return BenchmarkJvm.ofDriver().run("dev.redflag.benchmarks.drive.Bench", words);
   }
 }

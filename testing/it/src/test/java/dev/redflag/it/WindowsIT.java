@@ -63,8 +63,7 @@ class WindowsIT {
   @Test
   void pairsAreDrawnOfTheCode() throws IOException {
     Outcome outcome =
-        BenchmarkJvm.of(Jdk.all().get(0))
-            .option("-Dredflag.root=../..")
+        BenchmarkJvm.ofDriver()
             .run(
                 "dev.redflag.benchmarks.drive.Bench",
                 "--windows",
