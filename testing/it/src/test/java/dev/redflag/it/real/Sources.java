@@ -60,7 +60,7 @@ final class Sources {
               classPath);
       case "kt" ->
           fork(
-              List.of("org.jetbrains.kotlin:kotlin-compiler-embeddable:2.0.21"),
+              List.of("org.jetbrains.kotlin:kotlin-compiler-embeddable:2.5.0"),
               folder,
               "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler",
               List.of("-no-stdlib", "-no-reflect", "-jvm-target", "17"),
@@ -69,7 +69,7 @@ final class Sources {
               sources);
       case "scala" ->
           fork(
-              List.of("org.scala-lang:scala-compiler:2.13.15"),
+              List.of("org.scala-lang:scala-compiler:2.13.18"),
               folder,
               "scala.tools.nsc.Main",
               List.of(),
@@ -78,7 +78,7 @@ final class Sources {
               sources);
       case "groovy" ->
           fork(
-              List.of("org.apache.groovy:groovy:4.0.24"),
+              List.of("org.apache.groovy:groovy:4.0.33"),
               folder,
               "org.codehaus.groovy.tools.FileSystemCompiler",
               List.of(),

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 
 /** A process to be started on a JDK, with or without the agent, and awaited to its end. */
 public final class ForkedJvm {
+  /** Options for every JVM, which replace a test's choice of the collector. */
+  private static final String EXTRA_OPTIONS = System.getProperty("redflag.jvm.options", "");
+
   /** Names the agent's jar. */
   public static final String AGENT_PROPERTY = "redflag.agent";
 
@@ -98,6 +101,10 @@ public final class ForkedJvm {
     List<String> command = new ArrayList<>();
     command.add(jdk.java().toString());
     command.addAll(jvmOptions);
+    if (!EXTRA_OPTIONS.isEmpty()) {
+      command.removeIf(option -> option.matches("-XX:\\+Use\\w+GC"));
+      command.addAll(List.of(EXTRA_OPTIONS.split(" ", -1)));
+    }
     if (!classPath.isEmpty()) {
       command.add("-cp");
       command.add(
