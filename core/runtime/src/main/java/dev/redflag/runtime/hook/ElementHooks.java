@@ -122,14 +122,15 @@ public final class ElementHooks {
         }
         return;
       }
-      if (shadow != null
-          && LoneThread.isFarOff(t)
-          && !t.inRuntime
-          && !FAST_PATH.ignores(site, write)
-          && tryRecordOwn(shadow, index, site, t, write)) {
-        return;
+      if (shadow == null
+          || shadow.isStale()
+          || !LoneThread.isFarOff(t)
+          || t.inRuntime
+          || FAST_PATH.ignores(site, write)) {
+        findAndCheck(array, index, site, t, moment);
+      } else if (!tryRecordOwn(shadow, index, site, t, write)) {
+        checkInFull(array, shadow, index, t, site, moment);
       }
-      findAndCheck(array, index, site, t, moment);
     } catch (Throwable error) {
       Faults.caught(error);
     }

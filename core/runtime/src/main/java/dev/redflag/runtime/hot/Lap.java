@@ -143,7 +143,7 @@ final class Lap {
   /**
    * Returns a lap without the dead objects, which may be this one.
    *
-   * @param sweep the number of sweeps so far
+   * @param sweep the number of sweeps so far, or 0 to sweep a lap of any age
    */
   Lap swept(int sweep) {
     if ((sweep & ((1 << age) - 1)) != 0) {

@@ -64,6 +64,7 @@ final class Promotion extends Sweepable implements EarlierHistory {
 
   /** Notes that the laps have grown by some bytes. */
   void grew(long bytes) {
+    ShadowRoom.grew(bytes);
     weight += bytes;
     if (weight > LIGHT) {
       held = null;
@@ -102,13 +103,24 @@ final class Promotion extends Sweepable implements EarlierHistory {
 
   @Override
   public void sweepIfNeeded() {
-    if (sinceSweep.hasCollected() && Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
+    if (sinceSweep.hasCollected()) {
+      sweep(false);
+    }
+  }
+
+  @Override
+  public void sweepAll() {
+    sweep(true);
+  }
+
+  private void sweep(boolean includesOldLaps) {
+    if (Memory.U.compareAndSetInt(this, SWEEPING, 0, 1)) {
       try {
         sinceSweep.reset();
         sweeps++;
         long left = 0;
         for (CellBlock block : CellRing.BLOCKS) {
-          left += block.sweep(sweeps);
+          left += block.sweep(includesOldLaps ? 0 : sweeps);
         }
         weight = left;
         held = left > LIGHT ? null : laps.get();

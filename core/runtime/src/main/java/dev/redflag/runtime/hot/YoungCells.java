@@ -53,17 +53,20 @@ public final class YoungCells {
   /**
    * Counts a slow path of a site, and returns true if the access may use cells. At a warm site, one
    * that gets a stack trace goes to the table, which also notes the value. So does one now and
-   * then, because the project's inlined checks need the table.
+   * then, because the project's inlined checks and long ranges are cheaper there.
    */
   @ForceInline
-  public static boolean admits(ThreadState t, int site) {
+  public static boolean admits(ThreadState t, int site, int locations) {
     return HotSites.use(site)
-        || (HotSites.isWarm(site) && Stacks.isUnwanted(t, site) && !isPromotionDue(t, site));
+        || (HotSites.isWarm(site)
+            && Stacks.isUnwanted(t, site)
+            && !isPromotionDue(t, site, locations));
   }
 
   @ForceInline
-  private static boolean isPromotionDue(ThreadState t, int site) {
-    if (--t.hot.usesUntilPromotion >= 0) {
+  private static boolean isPromotionDue(ThreadState t, int site, int locations) {
+    t.hot.usesUntilPromotion -= locations;
+    if (t.hot.usesUntilPromotion >= 0) {
       return false;
     }
     t.hot.usesUntilPromotion = PROMOTION_PERIOD + (site & 7); // A fixed period could miss an array.
@@ -79,7 +82,7 @@ public final class YoungCells {
     if (number == 0 || location < 0 || location >= CellRing.length(head)) {
       return false;
     }
-    if (isPromotionDue(t, site) && tryPromote(t, object)) {
+    if (isPromotionDue(t, site, 1) && tryPromote(t, object)) {
       return false;
     }
     long cell = head + (location + 1L) * CellRing.CELL_BYTES;

@@ -105,7 +105,8 @@ public final class HeapGrowth {
     long start = heap.nanos();
     int share = heap.committed() / 2 >= allowance ? URGENT_TIME_SHARE : TIME_SHARE;
     boolean isDue = start - lastEndNanos >= (share - 1) * lastDurationNanos;
-    boolean causedByShadows = shadowsCreated - shadowsAtCollection >= heap.committed() / 16;
+    boolean causedByShadows =
+        shadowsCreated - shadowsAtCollection >= Math.min(heap.committed(), allowance) / 16;
     if (heap.committed() / excess <= allowance || !causedByShadows || !isDue) {
       return;
     }

@@ -79,7 +79,9 @@ public final class ShadowRoom {
   /** At how much growth the heap is looked at. */
   private static long lookAt = Long.MAX_VALUE;
 
-  /** The bytes of all table entries that were ever created. A lost update does not matter. */
+  /**
+   * The bytes of all table entries and laps that were ever created. A lost update does not matter.
+   */
   private static long created;
 
   /** The part of the heap, in sixteenths, above which no more entries are embedded in objects. */
@@ -102,7 +104,7 @@ public final class ShadowRoom {
     return true;
   }
 
-  /** Returns roughly how many bytes of table entries were ever created. */
+  /** Returns roughly how many bytes of table entries and laps were ever created. */
   public static long created() {
     return created;
   }
@@ -170,7 +172,7 @@ public final class ShadowRoom {
   }
 
   /** Shadows have grown. */
-  static void grew(long bytes) {
+  public static void grew(long bytes) {
     grown += bytes;
     created += bytes;
   }

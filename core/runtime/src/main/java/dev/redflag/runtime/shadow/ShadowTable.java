@@ -174,6 +174,9 @@ public final class ShadowTable extends IdentityTable<TableShadow> {
 
   /** Drops the entries of collected objects in all tables; the weight of what is left. */
   static long sweepAll() {
+    if (earlier != null) {
+      earlier.sweepAll();
+    }
     long weight = 0;
     for (ShadowTable table : ALL) {
       table.sweep();

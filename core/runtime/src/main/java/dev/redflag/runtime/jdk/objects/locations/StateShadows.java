@@ -36,7 +36,7 @@ public final class StateShadows {
   @ForceInline
   public static @Nullable TableShadow recordOrFind(
       ThreadState t, Object owner, boolean write, int site) {
-    return mayUseCells(t, site) && YoungCells.tryRecordStructure(t, owner, site, write)
+    return mayUseCells(t, site, 1) && YoungCells.tryRecordStructure(t, owner, site, write)
         ? null
         : t.arrays.stateOf(owner);
   }
@@ -48,7 +48,7 @@ public final class StateShadows {
   @ForceInline
   public static @Nullable TableShadow recordOrFind(
       ThreadState t, Object array, int from, int to, int stride, boolean write, int site) {
-    boolean mayUseCells = mayUseCells(t, site);
+    boolean mayUseCells = mayUseCells(t, site, Math.max(1, Math.min(to - from, TableShadow.CHUNK)));
     TableShadow cached = t.arrays.cached(array);
     if (cached != null && !cached.isStale()) {
       return cached;
@@ -60,8 +60,8 @@ public final class StateShadows {
 
   /** Counts a slow path. A read that is in doubt is only checked, and never recorded. */
   @ForceInline
-  private static boolean mayUseCells(ThreadState t, int site) {
-    return YoungCells.admits(t, site) && t.jdk.doubtOfReads == null;
+  private static boolean mayUseCells(ThreadState t, int site, int locations) {
+    return YoungCells.admits(t, site, locations) && t.jdk.doubtOfReads == null;
   }
 
   /**
