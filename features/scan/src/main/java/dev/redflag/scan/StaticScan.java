@@ -140,14 +140,15 @@ public final class StaticScan {
     }
     Predicate<Candidate> isNew =
         base.obstacle() == null ? absentFrom(base, reader, request, declared) : change::touches;
-    List<String> older =
-        all.likely().stream()
-            .filter(candidate -> base.obstacle() == null && !isNew.test(candidate))
-            .map(Candidate::variable)
-            .toList();
     List<Candidate> listed = new ArrayList<>(all.candidates().stream().filter(isNew).toList());
     LostGuards.ofUnnamedLocks(code, change, listed)
         .forEach(each -> listed.add(each.withSuppression(known.coveringId(each))));
+    List<String> older =
+        all.likely().stream()
+            .filter(candidate -> base.obstacle() == null)
+            .map(Candidate::variable)
+            .filter(variable -> listed.stream().noneMatch(each -> each.variable().equals(variable)))
+            .toList();
     return new Scan(
         checked,
         listed,
