@@ -603,6 +603,36 @@ public class LateRaces {
     }
   }
 
+  /** Both threads give Redflag work of its own, whose synchronization must not order them. */
+  static class BusyBetween {
+    static int shared;
+
+    static void work() {
+      for (int i = 0; i < 60_000; i++) {
+        java.util.Arrays.fill(new short[200], (short) 1);
+      }
+      try {
+        List.class.getMethod("add", Object.class).invoke(new ArrayList<>(), "x");
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+      System.gc();
+    }
+
+    static void run() throws Exception {
+      work();
+      inTurn(
+          () -> {
+            shared = 1;
+            work();
+          },
+          () -> {
+            work();
+            shared = 2;
+          });
+    }
+  }
+
   static class ArrayUnderOtherLock {
     static void fill(int[] values) {
       values[1] = 1;

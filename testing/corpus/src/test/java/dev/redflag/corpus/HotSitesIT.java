@@ -120,6 +120,13 @@ class HotSitesIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"prune=on", "prune=no-hot-sites"})
+  void theAgentsOwnWorkOrdersNoThreads(String option) throws IOException {
+    List<String> cases = List.of("BusyBetween");
+    assertProved(run(ForkedJvm.of(Jdk.running()), "classes", cases, option).findings(), cases);
+  }
+
   @Test
   void noSiteOfTheProjectBecomesHot() throws IOException {
     Result result =

@@ -5,6 +5,8 @@ import dev.redflag.runtime.shadow.HeapGrowth;
 import dev.redflag.runtime.shadow.ShadowRoom;
 import dev.redflag.runtime.shadow.ShadowTable;
 import dev.redflag.runtime.shadow.Sweeper;
+import dev.redflag.runtime.thread.ThreadState;
+import dev.redflag.runtime.thread.Threads;
 import dev.redflag.runtime.work.RunningTests;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,6 +69,16 @@ final class Sweeping implements Runnable, HeapGrowth.Heap {
    */
   @Override
   public void shadowsGrew() {
+    ThreadState t = Threads.current();
+    boolean outer = t.enterRuntime(); // The atomic variable must not order the program's threads.
+    try {
+      checkGrowth();
+    } finally {
+      t.inRuntime = outer;
+    }
+  }
+
+  private void checkGrowth() {
     if (hasStopped.getAndSet(false)) {
       enter();
     }
