@@ -113,7 +113,7 @@ public class FastTrackDetector extends HappensBeforeDetector implements FastPath
   @Override
   @ForceInline
   public boolean tryRecordUnsharedWrite(ThreadState t, Object target, long slot, int site) {
-    return getClass() == FastTrackDetector.class && !ExcusedSites.contains(site)
+    return (getClass() == FastTrackDetector.class && !ExcusedSites.contains(site))
         ? OwnerAccesses.tryRecordUnshared(t, target, slot, site)
         : tryRecordOwnField(t, target, slot, site, true);
   }

@@ -3,6 +3,7 @@ package dev.redflag.instrument.optimize;
 import dev.redflag.instrument.flow.MethodFacts;
 import dev.redflag.instrument.flow.OperandStack;
 import dev.redflag.instrument.flow.Symbol;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class UnsharedWrites {
         }
       }
     }
-    return writes;
+    return Collections.unmodifiableSet(writes);
   }
 
   /** Returns how an instruction that does not share the object changes the number of copies. */

@@ -15,7 +15,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 class UnsharedWritesTest {
-  @SuppressWarnings("unused")
+  @SuppressWarnings({"unused", "StaticAssignmentInConstructor"}) // The object escapes on purpose.
   static class Subject {
     static Object global;
     Object self;

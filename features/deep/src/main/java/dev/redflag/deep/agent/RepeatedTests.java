@@ -41,7 +41,7 @@ record RepeatedTests(
         });
     run(launch);
     TestPlan next = launch.next();
-    while (next != null && !TestTracker.unobserved(t -> watch.isStopped())) {
+    while (next != null && !watch.isStopped()) {
       TestPlan plan = next;
       TestTracker.unobserved(
           t -> {
