@@ -74,17 +74,21 @@ class UnrecordedAccessesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "alone, prune=on, false",
-    "threads, prune=on, true",
-    "threads, prune=no-hot-sites, true",
-    "alone, prune=no-single-thread, true",
+    "threads, prune=on, 25",
+    "threads, prune=no-hot-sites, 100",
+    "alone, prune=no-single-thread, 25",
+    "alone, prune=no-single-thread:no-hot-sites, 100",
   })
   @Tag("full")
   @Tag("gate")
-  void unrecordedArraysHaveNoShadows(String threads, String options, boolean shadows) {
-    Outcome outcome = run(options, "ShadowFree", threads);
+  void unrecordedArraysHaveNoShadows(String threads, String options, int leastBytesOfShadow) {
+    int unrecorded = bytesPerArray("alone", "prune=on");
+    assertThat(unrecorded).isLessThan(45);
+    assertThat(bytesPerArray(threads, options) - unrecorded).isGreaterThan(leastBytesOfShadow);
+  }
 
-    int bytesPerArray = Integer.parseInt(outcome.stdout().lines().findFirst().orElseThrow());
-    assertThat(bytesPerArray > 100).as("%d bytes per array", bytesPerArray).isEqualTo(shadows);
+  private int bytesPerArray(String threads, String options) {
+    Outcome outcome = run(options, "ShadowFree", threads);
+    return Integer.parseInt(outcome.stdout().lines().findFirst().orElseThrow());
   }
 }
