@@ -38,6 +38,19 @@ public class Guarded {
     }
   }
 
+  public static class Named {
+    private String name = "";
+
+    public void append(String part) {
+      name += part;
+    }
+  }
+
+  /** It was never thread-safe, and twins share it only because the change edits it. */
+  public static class Member extends Named {
+    int rank = 1;
+  }
+
   /** The tests never see its meter. */
   public static class Service {
     private final Meter meter = new Meter();

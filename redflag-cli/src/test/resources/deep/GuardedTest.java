@@ -32,5 +32,6 @@ public class GuardedTest {
   @Test
   public void serves() {
     new Guarded.Service().serve();
+    new Guarded.Member().append("Ann");
   }
 }

@@ -92,7 +92,8 @@ class SharedStartIT {
             tests.replace("org.junit.jupiter.api", annotations));
     Process git = new ProcessBuilder("sh", "-c", COMMIT).directory(directory.toFile()).start();
     assertThat(git.waitFor()).isZero();
-    compile(Files.writeString(main, base.replace("synchronized ", "")), "classes", classPath);
+    String changed = base.replace("synchronized ", "").replace("rank = 1", "rank = 2");
+    compile(Files.writeString(main, changed), "classes", classPath);
     compile(test, "test-classes", classPath);
 
     Outcome outcome = deep(classPath, launcher + " shop.GuardedTest", "--since", "main");
@@ -106,7 +107,7 @@ class SharedStartIT {
             "Proved race: shop.Guarded$Tickets.last",
             "Proved race: shop.Guarded$Meter.calls",
             "Fix: restore synchronized in Guarded$Meter.count.")
-        .doesNotContain("left out", "could not run on the base");
+        .doesNotContain("left out", "could not run on the base", "Named.name");
     assertThat(Files.readAllLines(directory.resolve("calls.txt"))).hasSize(3);
   }
 

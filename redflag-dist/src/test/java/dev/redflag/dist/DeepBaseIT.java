@@ -4,6 +4,7 @@ import static dev.redflag.dist.SmallProject.Framework.JUPITER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -36,10 +37,7 @@ class DeepBaseIT {
       project.main(each);
     }
     project.test(test);
-    project
-        .paste(
-            "git init -q -b main && git add . && git -c user.name=a -c user.email=a@example.invalid -c commit.gpgSign=false commit -q -m first")
-        .passed();
+    project.commit();
   }
 
   private Execution check() throws IOException {
@@ -129,6 +127,65 @@ class DeepBaseIT {
   }
 
   @Test
+  void eachLostGuardIsOneEntryThatFailsTheBuild() throws IOException {
+    String stock =
+        """
+        public class Stock {
+          private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+          private final Map<String, Integer> notes = new ConcurrentHashMap<>();
+          private volatile boolean open;
+          public void open() { open = true; }
+          public boolean isOpen() { return open; }
+          public void count(String item) { counts.merge(item, 1, Integer::sum); }
+          public synchronized void note(String item) { if (!notes.containsKey(item)) { notes.put(item, item.length()); } }
+        }
+        """;
+    String mode =
+        "public class Mode { private static volatile int level; public static void setLevel(int value) { level = value; } }";
+    String doors =
+        """
+        public class Doors {
+          private final Object front = new Object();
+          private final Object back = new Object();
+          private int passed;
+          public synchronized void enter() { synchronized (front) { synchronized (back) { passed++; } } }
+          public synchronized void leave() { synchronized (back) { synchronized (front) { passed++; } } }
+        }
+        """;
+    commit(
+        """
+        class StockTest {
+          @Test void opens() { Stock stock = new Stock(); stock.open(); Assertions.assertTrue(stock.isOpen()); }
+          @Test void counts() { new Stock().count("tea"); }
+          @Test void notes() { new Stock().note("tea"); }
+          @Test void switches() { Mode.setLevel(1); }
+          @Test void passes() { Doors doors = new Doors(); doors.enter(); doors.leave(); }
+        }
+        """,
+        stock,
+        mode,
+        doors);
+    project.main(
+        stock
+            .replaceAll("volatile |synchronized ", "")
+            .replace("counts = new ConcurrentHashMap", "counts = new HashMap"));
+    project.main(mode.replace("volatile ", ""));
+    project.main(doors.replace("synchronized void leave", "void leave"));
+
+    assertThat(check().failed())
+        .contains(
+            "The change has 5 new entries.",
+            "Proved race: com.acme.Stock.open",
+            "Fix: restore volatile on Stock.open.",
+            "Proved race: com.acme.Mode.level",
+            "Fix: restore the ConcurrentHashMap in Stock.counts.",
+            "Lost protection: com.acme.Stock.notes",
+            "Fix: restore synchronized in Stock.note.",
+            "Fix: restore synchronized in Doors.leave.")
+        .doesNotContain("Suspected: ");
+  }
+
+  @Test
   void aClassThatWasNeverSafeGetsNoEntryAndOneThatWasIsSuspected() throws IOException {
     String mail =
         """
@@ -169,6 +226,60 @@ class DeepBaseIT {
         .contains("The change has 1 new entry.", "1. Suspected: com.acme.Routes.complete")
         .doesNotContain("com.acme.Mail.");
     project.run("check", "deep", "since=main", "failOnSuspected=true").failed();
+  }
+
+  @Test
+  void aChangeIsFollowedIntoAnotherModuleOfASparseCheckout() throws IOException {
+    String uplink =
+        "public class Uplink { private int sent; public synchronized int send() { return ++sent; } }";
+    String limits = "public class Limits { static final boolean COUNTS = false; }";
+    String tables =
+        "public class Tables { static <K, V> Map<K, V> create() { return new ConcurrentHashMap<>(); } }";
+    String mail =
+        "public class Mail { private String text = \"\"; public Mail add(String word) { text += word + ','; return this; } }";
+    project = SmallProject.withModules(tool);
+    for (String each : List.of(uplink, limits, tables, mail)) {
+      project.main("core", each);
+    }
+    project.main(
+        "app",
+        """
+        public class Rates {
+          private static final Map<String, Integer> RATES = Tables.create();
+          private static int lookups;
+          private static int started;
+          public static void publish(String currency) { started++; RATES.put(currency, 1); }
+          public static void find() { if (Limits.COUNTS) { lookups++; } }
+        }
+        """);
+    project.test(
+        "app",
+        """
+        class RatesTest {
+          @Test void publishes() { Rates.publish("EUR"); }
+          @Test void finds() { Rates.find(); }
+          @Test void sends() { new Uplink().send(); }
+          @Test void writes() { new Mail().add("Hi"); }
+        }
+        """);
+    project.main("android", "public class Screen {}");
+    project.commit();
+    project.paste("git sparse-checkout set core app").passed();
+    assertThat(project.sample.file("android")).doesNotExist();
+    project.main("core", uplink.replace("synchronized ", ""));
+    project.main("core", limits.replace("false", "true"));
+    project.main("core", tables.replace("ConcurrentHashMap", "LinkedHashMap"));
+    project.main("core", mail.replace(',', ';'));
+
+    assertThat(check().failed())
+        .contains(
+            "The change has 3 new entries.",
+            "Proved race: com.acme.Uplink.sent",
+            "Fix: restore synchronized in Uplink.send.",
+            "Proved race: com.acme.Rates.RATES",
+            "Proved race: com.acme.Rates.lookups",
+            "cannot fail the run: com.acme.Rates.started")
+        .doesNotContain("com.acme.Mail.text", "Screen");
   }
 
   @Test

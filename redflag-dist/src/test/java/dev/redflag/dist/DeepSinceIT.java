@@ -60,10 +60,7 @@ class DeepSinceIT {
           @Test void adds() throws IOException { Calls.log("adds"); Sums.twice(1); }
         }
         """);
-    project
-        .paste(
-            "git init -q -b main && git add . && git -c user.name=a -c user.email=a@example.invalid -c commit.gpgSign=false commit -q -m first")
-        .passed();
+    project.commit();
     return project;
   }
 

@@ -42,9 +42,7 @@ final class SmallProject {
 
   /** Creates a project with the plugin and the class {@code Tickets}, whose counter can race. */
   SmallProject(String tool, Framework framework) throws IOException {
-    this.tool = tool;
-    this.framework = framework;
-    sample = isMaven() ? Maven.withPlugin("lockers") : GradlePluginIT.withPlugin("lockers");
+    this(tool, framework, "lockers");
     Distribution.delete(sample.file("src"));
     String[] artifact = framework.artifact.split(":", -1);
     sample.replace("pom.xml", "org.junit.jupiter</groupId>", artifact[0] + "</groupId>");
@@ -73,6 +71,20 @@ final class SmallProject {
         """);
   }
 
+  private SmallProject(String tool, Framework framework, String name) throws IOException {
+    this.tool = tool;
+    this.framework = framework;
+    sample = isMaven() ? Maven.withPlugin(name) : GradlePluginIT.withPlugin(name);
+  }
+
+  /** Creates a project with the empty modules {@code core} and {@code app}, which depends on it. */
+  static SmallProject withModules(String tool) throws IOException {
+    SmallProject project = new SmallProject(tool, Framework.JUPITER, "shop");
+    Distribution.delete(project.sample.file("core/src"));
+    Distribution.delete(project.sample.file("app/src"));
+    return project;
+  }
+
   /** Returns Maven, and the Gradles that the property {@code redflag.gradles} names, if any. */
   static List<String> tools() {
     return Stream.concat(Stream.of(MAVEN), GradlePluginIT.gradles().stream())
@@ -85,18 +97,33 @@ final class SmallProject {
   }
 
   void main(String source) throws IOException {
-    write("main", "", source);
+    main(".", source);
+  }
+
+  void main(String module, String source) throws IOException {
+    write(module + "/src/main", "", source);
   }
 
   void test(String source) throws IOException {
-    write("test", "import " + framework.annotations + ".*;", source);
+    test(".", source);
+  }
+
+  void test(String module, String source) throws IOException {
+    write(module + "/src/test", "import " + framework.annotations + ".*;", source);
+  }
+
+  /** Commits all files as the branch {@code main} of a new repository. */
+  void commit() throws IOException {
+    paste(
+            "git init -q -b main && git add . && git -c user.name=a -c user.email=a@example.invalid -c commit.gpgSign=false commit -q -m first")
+        .passed();
   }
 
   private void write(String set, String imports, String source) throws IOException {
     Matcher name = Pattern.compile("class (\\w+)").matcher(source);
     assertThat(name.find()).isTrue();
     sample.write(
-        "src/" + set + "/java/com/acme/" + name.group(1) + ".java",
+        set + "/java/com/acme/" + name.group(1) + ".java",
         "package com.acme; import java.io.*; import java.nio.file.*; import java.util.*; import java.util.concurrent.*;"
             + imports
             + '\n'

@@ -35,7 +35,7 @@ final class Agenda {
 
   /** Adds the work of a step on a suite. */
   void add(DeepStep step, OrdinaryRun origin) {
-    origin.holders.values().forEach(holderMarks::addAll);
+    holderMarks.addAll(origin.guesses.marks());
     for (TestClass type : origin.repeatable()) {
       List<ClassTask> ofType = ClassTask.of(step, type, holderMarks);
       ofType.forEach(

@@ -116,6 +116,9 @@ record Answer(
             ? "no new entry in what was checked"
             : added + (added == 1 ? " new entry" : " new entries"))
         + (older == 0 ? "." : ", and the ordinary run has " + Plural.of(older, "older one") + ".")
+        + (run.notices().stream().anyMatch(notice -> notice.kind() == Notice.Kind.INCOMPLETE)
+            ? " The check is incomplete."
+            : "")
         + (unshared.isEmpty()
             ? ""
             : " No two threads shared "
@@ -239,7 +242,7 @@ record Answer(
     if (origins.guessedClassOf(result) != null
         && result.weight() != Result.Weight.FAILS
         && !command.isEmpty()) {
-      sentences.add("The next command sets that option, so it takes the guess for a fact.");
+      sentences.add("The next command sets threadSafe, so it takes the guess for a fact.");
     }
     if (origins.meetsGuard(result)) {
       sentences.add("Its test has an effect outside the build, which the next command has again.");

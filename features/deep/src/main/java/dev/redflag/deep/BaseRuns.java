@@ -113,8 +113,7 @@ final class BaseRuns {
     return sighting.tests.stream()
             .allMatch(
                 test -> result.hasCovered(test) && !LINKAGE.matcher(result.describe(test)).find())
-        && !Collections.disjoint(
-            shared, Suspicions.guessedClassesOf(finding, sighting.origin.holders.keySet()));
+        && !Collections.disjoint(shared, sighting.origin.guesses.behind(finding));
   }
 
   private static List<ClassTask> tasksOf(Jvm jvm, List<Sighting> sightings) {

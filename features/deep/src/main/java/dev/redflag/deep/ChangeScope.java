@@ -3,6 +3,7 @@ package dev.redflag.deep;
 import dev.redflag.agent.options.BuildLayout;
 import dev.redflag.agent.options.OptionException;
 import dev.redflag.analysis.explore.Exploration;
+import dev.redflag.analysis.finding.Finding;
 import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.rows.Rehearsals;
@@ -190,6 +191,18 @@ final class ChangeScope {
   /** The changed tests have run on the base too, so their own bugs are on both sides. */
   private boolean isOfChangedTest(Result result) {
     return result.isInTestCode() && ofTests.touches(result);
+  }
+
+  /** Returns true if a finding is possible only because the change has removed a protection. */
+  synchronized boolean isRegression(Finding finding) {
+    return finding.confidence() == Finding.Confidence.POSSIBLE && comparison.hasLostGuard(finding);
+  }
+
+  /** Returns the fields and methods whose protection the change has removed. */
+  synchronized Set<String> unguardedMembers() {
+    return ofMain.lostGuards().stream()
+        .flatMap(guard -> guard.members().stream())
+        .collect(Collectors.toSet());
   }
 
   synchronized @Nullable String causeOf(Result result) {

@@ -1,6 +1,8 @@
 package dev.redflag.deep;
 
+import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Finding;
+import dev.redflag.analysis.finding.FindingContext;
 import dev.redflag.analysis.finding.NameKind;
 import dev.redflag.analysis.finding.Problem;
 import dev.redflag.analysis.finding.RaceGroup;
@@ -12,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides from the runs on the base which results a change has caused. Callers synchronize. */
@@ -49,6 +50,10 @@ final class Comparison {
     return ages.containsKey(result.id());
   }
 
+  boolean hasLostGuard(Result result) {
+    return causes.containsKey(result.id());
+  }
+
   Age ageOf(Result result) {
     return ages.getOrDefault(result.id(), Age.UNKNOWN);
   }
@@ -67,13 +72,20 @@ final class Comparison {
     Optional<Change.LostGuard> lost = change.lostGuardOf(finding);
     lost.ifPresent(guard -> causes.put(finding.id(), guard));
     if (lost.isPresent()) {
-      judged.put(finding.id(), finding.withContext(finding.context().withFix(lost.get().fix())));
+      judged.put(finding.id(), withFix(finding, lost.get().fix()));
     } else if (sighting.step() == DeepStep.SHARING) {
       judged.put(
           finding.id(),
           finding.suspected(
-              "Two threads could share one instance before this change, and now they cannot. If the class is meant to be shared, annotate it with @ThreadSafe or name it in the option threadSafe."));
+              "Before this change, two threads could safely share one instance. Now that is unsafe. If the class is meant to be shared, annotate it with @ThreadSafe or name it in the option threadSafe."));
     }
+  }
+
+  private static Finding withFix(Finding finding, String fix) {
+    FindingContext context = finding.context().withFix(fix);
+    Evidence evidence = context.evidence();
+    return finding.withContext(
+        evidence == null ? context : context.withEvidence(evidence.withFix(fix)));
   }
 
   private static Age ageOf(BaseRuns.Sighting sighting, BaseRuns.Outcome base, Change change) {
@@ -86,7 +98,7 @@ final class Comparison {
     }
     if (isGuess
         && change.lostGuardOf(result).isEmpty()
-        && sharesGuessedClass(result, base.results(), sighting.origin().holders.keySet())) {
+        && sharesGuessedClass(result, base.results(), sighting.origin().guesses)) {
       return Age.NEVER_SAFE;
     }
     if (!base.isComplete()) {
@@ -137,17 +149,15 @@ final class Comparison {
   }
 
   private static boolean sharesGuessedClass(
-      Result result, Collection<Result> others, Set<String> guessed) {
+      Result result, Collection<Result> others, Guesses guessed) {
     List<String> own = guessedClassesOf(result, guessed);
     return others.stream()
         .flatMap(other -> guessedClassesOf(other, guessed).stream())
         .anyMatch(own::contains);
   }
 
-  private static List<String> guessedClassesOf(Result result, Set<String> guessed) {
-    return result instanceof Finding finding
-        ? Suspicions.guessedClassesOf(finding, guessed)
-        : List.of();
+  private static List<String> guessedClassesOf(Result result, Guesses guessed) {
+    return result instanceof Finding finding ? guessed.behind(finding) : List.of();
   }
 
   /**

@@ -324,7 +324,9 @@ public final class DeepRun implements AutoCloseable {
     if (scope != null) {
       runs.subList(1, runs.size()).replaceAll(scope::narrow); // The ordinary run keeps its verdict.
     }
-    Run all = Suspicions.applyTo(Run.merge(runs, tool));
+    Run all =
+        Suspicions.applyTo(
+            Run.merge(runs, tool), finding -> scope != null && scope.isRegression(finding));
     // Merging drops a notice that some runs lack, but only the ordinary run judges the options.
     Set<Notice> notices = new LinkedHashSet<>(faults);
     notices.addAll(repeater.faults());

@@ -87,7 +87,7 @@ final class Discoveries {
 
       List<String> guessed =
           (step == DeepStep.SHARING && result instanceof Finding finding)
-              ? Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet())
+              ? repetition.origin.guesses.behind(finding)
               : List.of();
       sources.merge(
           result.id(),
@@ -119,8 +119,7 @@ final class Discoveries {
     }
     List<Finding> suspected = new ArrayList<>();
     for (Finding finding : found.findings()) {
-      List<String> guessed =
-          Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet());
+      List<String> guessed = repetition.origin.guesses.behind(finding);
       if (!guessed.isEmpty()) {
         suspected.add(Suspicions.ofGuess(finding, guessed.get(0)));
       }

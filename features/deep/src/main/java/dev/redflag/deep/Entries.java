@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ final class Entries {
   enum Strength {
     HARM("Harm shown"),
     PROVED("Proved race"),
+    REGRESSION("Lost protection"),
     SUSPECTED("Suspected"),
     CANDIDATE("Likely candidate"),
     WEAK_CANDIDATE("Less likely candidate");
@@ -48,7 +50,8 @@ final class Entries {
   }
 
   /**
-   * Returns the result that stands for each bug, and one for each class that was shared on a guess.
+   * Returns the result that stands for each bug. A class that was shared on a guess gets one for
+   * each lost guard, and one for all else.
    */
   static List<Result> of(
       Run run, FailurePolicy policy, Answer.Origins origins, Predicate<Result> isOlder) {
@@ -70,12 +73,15 @@ final class Entries {
     List<Result> entries = new ArrayList<>();
     for (Result result : results) {
       List<String> causes = new ArrayList<>(causesOf(result, run));
-      Stream.ofNullable(origins.guessedClassOf(result))
-          .forEach(name -> causes.add("class " + name));
       Scan.Since since = run.scan() == null ? null : run.scan().since();
-      if (since != null && !isOlder.test(result)) {
-        since.change().lostGuardOf(result).ifPresent(guard -> causes.add("change " + guard.loss()));
-      }
+      Optional<String> loss =
+          (since == null || isOlder.test(result))
+              ? Optional.empty()
+              : since.change().lostGuardOf(result).map(guard -> "change " + guard.loss());
+      loss.or(
+              () ->
+                  Optional.ofNullable(origins.guessedClassOf(result)).map(name -> "class " + name))
+          .ifPresent(causes::add);
       if (Collections.disjoint(seen, causes)) {
         entries.add(result);
       }
@@ -100,16 +106,22 @@ final class Entries {
   static Strength strengthOf(Result result) {
     Strength strength =
         result.match(
-            finding ->
-                (Evidence.of(finding).harm() != null || Evidence.of(finding).occurred())
-                    ? Strength.HARM
-                    : Strength.PROVED,
+            Entries::strengthOfFinding,
             failure -> Strength.HARM,
             rows -> isOnLog(rows) ? Strength.PROVED : Strength.HARM,
             candidate -> candidate.isLikely() ? Strength.CANDIDATE : Strength.WEAK_CANDIDATE);
     return (result.weight() != Result.Weight.FAILS && strength.compareTo(Strength.SUSPECTED) < 0)
         ? Strength.SUSPECTED
         : strength;
+  }
+
+  private static Strength strengthOfFinding(Finding finding) {
+    if (Evidence.of(finding).harm() != null || Evidence.of(finding).occurred()) {
+      return Strength.HARM;
+    }
+    return finding.confidence() == Finding.Confidence.POSSIBLE
+        ? Strength.REGRESSION
+        : Strength.PROVED;
   }
 
   /** Every test with a timeout has such a failure, which says little about main code. */

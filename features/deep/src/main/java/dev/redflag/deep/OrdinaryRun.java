@@ -68,11 +68,10 @@ final class OrdinaryRun {
   /** The directories and jars from which the tests have loaded main code. */
   final Set<Path> mainCode = new LinkedHashSet<>();
 
-  /**
-   * By class that holds a concurrent collection or that the change has edited, the marks of its
-   * methods.
-   */
-  final Map<String, List<Integer>> holders = new TreeMap<>();
+  final Guesses guesses = new Guesses();
+
+  /** The members whose protection the change has removed. */
+  final Set<String> unguarded;
 
   /** By test that is not repeated, the reason. */
   final Map<String, Reason> leftOut = new TreeMap<>();
@@ -133,7 +132,8 @@ final class OrdinaryRun {
     BuildLayout layout = BuildLayout.read(suite.directory());
     this.ofChange = scope == null ? null : scope.addTests(lines, jvms.values(), layout);
     this.startsOnce = scope != null && scope.startsOnce;
-    holders.putAll(scope == null ? Map.of() : scope.editedClasses());
+    guesses.addEdited(scope == null ? Map.of() : scope.editedClasses());
+    this.unguarded = scope == null ? Set.of() : scope.unguardedMembers();
     for (RecordedJvm jvm : jvms.values()) {
       omissions.consent.follow(options, layout, jvm.properties());
     }
@@ -370,10 +370,9 @@ final class OrdinaryRun {
     if (line.kind() == TestLog.Kind.CODE) {
       mainCode.add(Path.of(line.value()));
     } else if (line.kind() == TestLog.Kind.HOLDER) {
-      holders.merge(
-          line.subject(),
-          line.numbers(),
-          (own, more) -> Stream.concat(own.stream(), more.stream()).toList());
+      guesses.add(line.subject(), line.numbers());
+    } else if (line.kind() == TestLog.Kind.SUBCLASS) {
+      guesses.addSubclass(line.subject(), line.value());
     } else if (type != null && !matters(test)) {
       if (line.kind()
           == TestLog.Kind.PASSED) { // The set-up of a class is charged to its first test.

@@ -228,7 +228,8 @@ final class Repetition implements AutoCloseable {
                 ? selection
                 : selection.oneAtATime(),
             pass.turn(),
-            pass == DeepStep.SHARING ? origin.holders.keySet() : Set.of(),
+            pass == DeepStep.SHARING ? origin.guesses.classes() : Set.of(),
+            origin.unguarded,
             jvm.properties(),
             deadline,
             end,

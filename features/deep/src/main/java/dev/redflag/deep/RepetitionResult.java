@@ -94,7 +94,7 @@ record RepetitionResult(
     boolean needsNoGuess =
         pass > 0
             && repetition.steps().get(pass) == DeepStep.SHARING
-            && Suspicions.guessedClassesOf(finding, repetition.origin.holders.keySet()).isEmpty();
+            && repetition.origin.guesses.behind(finding).isEmpty();
     return needsNoGuess ? pass - 1 : pass;
   }
 

@@ -3,20 +3,22 @@ package dev.redflag.deep;
 import dev.redflag.analysis.finding.Evidence;
 import dev.redflag.analysis.finding.Failure;
 import dev.redflag.analysis.finding.Finding;
-import dev.redflag.analysis.finding.Frames;
 import dev.redflag.analysis.finding.Result;
 import dev.redflag.analysis.run.Run;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /** Makes each finding's effect on the exit status agree with its label in the answer. */
 final class Suspicions {
   private Suspicions() {}
 
-  /** Returns a run in which nothing fails the build unless it is proved or predicted. */
-  static Run applyTo(Run run) {
-    return run.withFindings(run.findings().stream().map(Suspicions::judge).toList());
+  /**
+   * Returns a run in which nothing fails the build unless it is proved or predicted.
+   *
+   * @param isRegression whether a change has removed the protection that ruled a finding out
+   */
+  static Run applyTo(Run run, Predicate<Finding> isRegression) {
+    return run.withFindings(
+        run.findings().stream().map(each -> isRegression.test(each) ? each : judge(each)).toList());
   }
 
   private static Finding judge(Finding finding) {
@@ -30,22 +32,6 @@ final class Suspicions {
             && finding.context().doubt() == null)
         ? finding.suspected("The accesses share no lock, but something else may order them.")
         : finding;
-  }
-
-  /**
-   * Returns the classes of a finding that were shared only on a guess, with the outermost first.
-   */
-  static List<String> guessedClassesOf(Finding finding, Set<String> guessed) {
-    List<String> names = new ArrayList<>();
-    finding
-        .context()
-        .sharedThrough()
-        .forEach(field -> names.add(field.substring(0, Math.max(0, field.lastIndexOf('.')))));
-    finding
-        .lanes()
-        .forEach(
-            lane -> lane.steps().forEach(step -> names.add(Frames.className(step.location()))));
-    return names.stream().filter(guessed::contains).distinct().toList();
   }
 
   /** Returns a finding that is real only if threads may share an instance of a class. */

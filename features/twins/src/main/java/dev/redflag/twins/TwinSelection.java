@@ -119,6 +119,7 @@ public final class TwinSelection {
 
   private void followGuess() {
     rounds.guess(observer.get().guessedClasses());
+    rounds.roles().setUnguarded(observer.get().unguardedMembers());
   }
 
   private Mode modeOf(

@@ -85,4 +85,9 @@ public interface TestObserver {
   default Set<String> guessedClasses() {
     return Set.of();
   }
+
+  /** Returns the fields and methods from which a change has removed a protection. */
+  default Set<String> unguardedMembers() {
+    return Set.of();
+  }
 }

@@ -71,4 +71,9 @@ record TestObservers(TestObserver first, TestObserver second) implements TestObs
   public Set<String> guessedClasses() {
     return first.guessedClasses().isEmpty() ? second.guessedClasses() : first.guessedClasses();
   }
+
+  @Override
+  public Set<String> unguardedMembers() {
+    return (first.unguardedMembers().isEmpty() ? second : first).unguardedMembers();
+  }
 }

@@ -137,6 +137,11 @@ public record Evidence(
     return status == Status.CONFIRMED;
   }
 
+  /** Returns this evidence with another repair. */
+  public Evidence withFix(String newFix) {
+    return new Evidence(witness, steps, newFix, note, harm, status);
+  }
+
   /** Returns this evidence with another note and harm. */
   public Evidence withOutcome(String newNote, @Nullable String newHarm) {
     return new Evidence(witness, steps, fix, newNote, newHarm, Status.NONE);

@@ -106,6 +106,10 @@ public final class MethodMarks implements ClassFileTransformer {
     if (isMain && marked.holdsCollection && !className.matches(".*\\$[\\d$].*")) {
       log.addOnce(TestLog.Kind.HOLDER, className, marked.marks.toString());
     }
+    String parent = reader.getSuperName();
+    if (isMain && parent != null && !parent.startsWith("java/")) {
+      log.addOnce(TestLog.Kind.SUBCLASS, className, parent.replace('/', '.'));
+    }
     return writer.toByteArray();
   }
 

@@ -176,6 +176,12 @@ final class TestWatch implements TestObserver {
   }
 
   @Override
+  public Set<String> unguardedMembers() {
+    TestPlan.Launch launch = launch();
+    return launch == null ? Set.of() : launch.unguarded();
+  }
+
+  @Override
   public synchronized void onStart(TestCase test) {
     events++;
     JvmHook.onTestStart();

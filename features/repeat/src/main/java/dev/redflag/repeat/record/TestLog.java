@@ -93,6 +93,8 @@ public final class TestLog {
      * The class holds a concurrent or synchronized collection, and its methods have these marks.
      */
     HOLDER,
+    /** The class of main code extends the class in the value, which is not one of the JDK. */
+    SUBCLASS,
     /** The directory or jar holds main code of the project. */
     CODE,
     /** The directory or jar holds test code of the project. */

@@ -44,6 +44,7 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
    * @param tests what the framework may run
    * @param turn what repeats the tests
    * @param guessed the classes that twins share although nothing declares them thread-safe
+   * @param unguarded the members that were protected before the change, and so are no settings
    * @param properties the system properties to set first
    * @param deadline until when the first test may start, because the start is then paid for
    * @param end when a test that still runs is stopped
@@ -57,6 +58,7 @@ public record TestPlan(Map<String, Long> lastStarts, @Nullable Launch launch) {
       TestSelection tests,
       Turn turn,
       Set<String> guessed,
+      Set<String> unguarded,
       Map<String, String> properties,
       long deadline,
       long end,

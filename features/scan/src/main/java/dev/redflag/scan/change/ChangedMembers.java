@@ -85,7 +85,7 @@ final class ChangedMembers {
       List<AbstractInsnNode> value = Bytecode.initialValueOf(after, field);
       if (before.fields.stream()
               .noneMatch(old -> old.name.equals(field.name) && isSame(before, old, field, value))
-          || value.stream().anyMatch(insn -> usesChangedCode(insn, after))) {
+          || value.stream().anyMatch(insn -> usesChangedCode(insn, after, methods))) {
         fields.add(nameOf(after.name, field.name));
       }
     }
@@ -102,7 +102,8 @@ final class ChangedMembers {
   }
 
   /** A factory method, a lambda or an anonymous class may compute the value. */
-  private boolean usesChangedCode(AbstractInsnNode insn, ClassNode type) {
+  private static boolean usesChangedCode(
+      AbstractInsnNode insn, ClassNode type, Map<String, Set<Integer>> methods) {
     if (insn instanceof InvokeDynamicInsnNode lambda) {
       return Stream.of(lambda.bsmArgs)
           .anyMatch(
@@ -139,14 +140,13 @@ final class ChangedMembers {
   }
 
   /**
-   * Returns a change with the methods in some code that use its fields or its abstract methods, and
-   * with the holders of the classes that have lost a guard.
+   * Returns a change with what it affects in some code: the fields whose values it computes, the
+   * methods that use its fields or its abstract methods, and the holders of the classes that have
+   * lost a guard.
    */
-  static Change withUsers(Change change, List<Path> code) throws IOException {
-    if (change.fields().isEmpty()
-        && change.lostGuards().isEmpty()
-        && !change.methods().containsValue(Set.of())) {
-      return change;
+  static Change withUsers(Change edited, List<Path> code) throws IOException {
+    if (edited.fields().isEmpty() && edited.lostGuards().isEmpty() && edited.methods().isEmpty()) {
+      return edited;
     }
     List<ClassNode> types = new ArrayList<>();
     Map<String, String> superclasses = new HashMap<>();
@@ -155,6 +155,15 @@ final class ChangedMembers {
           .forEach(types::add);
     }
     types.forEach(type -> superclasses.put(type.name, type.superName));
+    Change change =
+        edited.plus(
+            new Change(
+                Map.of(),
+                fieldsComputedBy(edited, types),
+                Set.of(),
+                Map.of(),
+                List.of(),
+                Set.of()));
     Set<String> users = new HashSet<>();
     for (ClassNode type : types) {
       for (MethodNode method : type.methods) {
@@ -169,6 +178,20 @@ final class ChangedMembers {
     return change.plus(
         new Change(
             Map.of(), Set.of(), users, Map.of(), List.of(), Holders.of(change.unguarded(), types)));
+  }
+
+  /** Only the first test runs a static initializer, so the others reach the change by its field. */
+  private static Set<String> fieldsComputedBy(Change change, List<ClassNode> types) {
+    Set<String> fields = new HashSet<>();
+    for (ClassNode type : types) {
+      for (FieldNode field : type.fields) {
+        if (Bytecode.initialValueOf(type, field).stream()
+            .anyMatch(insn -> usesChangedCode(insn, type, change.methods()))) {
+          fields.add(nameOf(type.name, field.name));
+        }
+      }
+    }
+    return fields;
   }
 
   private static boolean uses(

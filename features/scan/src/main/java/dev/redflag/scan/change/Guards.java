@@ -100,14 +100,12 @@ final class Guards {
     String shown = simple(type, before.name);
     if (past.lock == null) {
       return Optional.empty();
-    } else if (now.lock == null) {
+    } else if (now.lock == null || hasLostOuterMonitor(before, after)) {
       Set<String> members = new HashSet<>(past.locked);
       members.add(method);
+      String lock = now.lock == null ? past.lock : "synchronized";
       return lost(
-          type,
-          members,
-          "removes " + past.lock + " from " + shown,
-          "restore " + past.lock + " in " + shown);
+          type, members, "removes " + lock + " from " + shown, "restore " + lock + " in " + shown);
     }
     Set<String> moved = new TreeSet<>(past.locked);
     moved.removeIf(
@@ -130,6 +128,22 @@ final class Guards {
         moved,
         "moves " + use + " out of the lock in " + shown,
         "move " + use + " back under the lock in " + shown);
+  }
+
+  /** Returns true if a method is no longer synchronized, and has no new lock in return. */
+  private static boolean hasLostOuterMonitor(MethodNode before, @Nullable MethodNode after) {
+    return after != null
+        && (before.access & ~after.access & Opcodes.ACC_SYNCHRONIZED) != 0
+        && countAcquires(after) <= countAcquires(before);
+  }
+
+  private static long countAcquires(MethodNode method) {
+    return Stream.of(method.instructions.toArray())
+        .filter(
+            insn ->
+                insn.getOpcode() == Opcodes.MONITORENTER
+                    || (insn instanceof MethodInsnNode call && Uses.isAcquire(call)))
+        .count();
   }
 
   private static Optional<LostGuard> ofField(

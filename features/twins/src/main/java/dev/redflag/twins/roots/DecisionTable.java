@@ -40,7 +40,9 @@ final class DecisionTable {
     /** An access is in a method that may be start-up code. */
     MAYBE_START_UP,
     /** The race is on a formatter, a digest or a counter, which is never a setting. */
-    WORKING_STATE
+    WORKING_STATE,
+    /** The variable was protected before the change, so its accesses were meant to overlap. */
+    WAS_GUARDED
   }
 
   private DecisionTable() {}
@@ -56,11 +58,12 @@ final class DecisionTable {
   }
 
   private static Ruling betweenTwins(Set<Fact> facts) {
+    boolean mayBeSetting = !facts.contains(Fact.WAS_GUARDED);
     if (facts.contains(Fact.NO_ROOT)) {
       return Ruling.NO_PATH;
     } else if (facts.contains(Fact.ACCESS_BY_TEST)) {
       return Ruling.OUTSIDE_MAIN;
-    } else if (facts.contains(Fact.PLAIN_SETTER)) {
+    } else if (facts.contains(Fact.PLAIN_SETTER) && mayBeSetting) {
       return Ruling.SETTING;
     } else if (facts.contains(Fact.NEVER_OVERLAPS)) {
       return Ruling.CALLBACK;
@@ -72,8 +75,9 @@ final class DecisionTable {
       return Ruling.SUPPLIED;
     } else if (facts.contains(Fact.BEHIND_SETTING)) {
       return Ruling.SETTING;
-    } else if (facts.contains(Fact.MAY_NOT_OVERLAP)
-        || (facts.contains(Fact.MAYBE_START_UP) && !facts.contains(Fact.WORKING_STATE))) {
+    } else if (mayBeSetting
+        && (facts.contains(Fact.MAY_NOT_OVERLAP)
+            || (facts.contains(Fact.MAYBE_START_UP) && !facts.contains(Fact.WORKING_STATE)))) {
       return Ruling.START_UP;
     }
     return facts.contains(Fact.UNKNOWN_CALLER) ? Ruling.UNKNOWN_CALLER : Ruling.SHARED;

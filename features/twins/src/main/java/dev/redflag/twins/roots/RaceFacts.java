@@ -94,6 +94,7 @@ final class RaceFacts {
     add(facts, Fact.SUPPLIED_BY_TEST, race.step() != null && race.step().isSupplied());
     add(facts, Fact.MAYBE_START_UP, passes(race, path, restarted) && mayFollowFromRestart(race));
     add(facts, Fact.WORKING_STATE, isWorkingState(race));
+    add(facts, Fact.WAS_GUARDED, code.roles.wasGuarded(path.narrowest()));
     return facts;
   }
 

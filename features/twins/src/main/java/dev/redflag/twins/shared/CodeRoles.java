@@ -43,6 +43,7 @@ public final class CodeRoles {
       };
 
   private volatile Set<String> guessed = Set.of();
+  private volatile Set<String> unguarded = Set.of();
 
   /** Creates the table, given the patterns of the option thread-safe. */
   public CodeRoles(NamePattern declared) {
@@ -110,6 +111,16 @@ public final class CodeRoles {
     boolean isChange = !guessed.equals(classNames);
     guessed = classNames;
     return isChange;
+  }
+
+  /** Names the members from which a change has removed a protection. */
+  public void setUnguarded(Set<String> members) {
+    unguarded = members;
+  }
+
+  /** Returns true if a field was protected before the change. */
+  public boolean wasGuarded(String field) {
+    return unguarded.contains(field);
   }
 
   /** Returns whether and why an object is meant to be shared. */
