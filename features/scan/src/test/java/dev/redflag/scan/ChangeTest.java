@@ -335,6 +335,8 @@ class ChangeTest {
       textBlock =
           """
           'synchronized void add'      | 'void add'           | removes synchronized from Till.add
+          'synchronized void swap'     | 'void swap'          | removes synchronized from Till.swap
+          'synchronized void add() { total++; }' | 'void add() { synchronized (this) { total++; } }' | ''
           'volatile '                  | ''                   | removes volatile from Till.limit
           'ConcurrentHashMap'          | 'TreeMap'            | replaces the ConcurrentHashMap in Till.items
           'total--; }'                 | '} total--;'         | moves a use of total out of the lock in Till.take
@@ -354,6 +356,7 @@ class ChangeTest {
           final Map<String, String> items = new ConcurrentHashMap<>();
           final java.util.concurrent.locks.Lock lock = new java.util.concurrent.locks.ReentrantLock();
           synchronized void add() { total++; }
+          synchronized void swap() { synchronized (items) { total = -total; } }
           void take() { synchronized (this) { limit = 1; total--; } }
           void reset() { lock.lock(); try { total = 0; } finally { lock.unlock(); } }
           String name() { Random r = new Random(); return "" + r.nextInt(); }
@@ -403,6 +406,19 @@ class ChangeTest {
     write("a module/src/shop/Till.java", till.formatted("synchronized", ""));
 
     assertThat(scan(true).candidates()).isEmpty();
+  }
+
+  @Test
+  void aChangedFactoryReachesTheUsersOfAFieldInAnUnchangedFile() throws Exception {
+    String tables = "package shop; class Tables { static Object create() { return \"a\"; } }";
+    write("a module/src/shop/Tables.java", tables);
+    write(
+        "a module/src/shop/Rates.java",
+        "package shop; class Rates { static Object all = Tables.create(); static int count; Object get() { return all; } int size() { return count; } }");
+    commitAsBase();
+    write("a module/src/shop/Tables.java", tables.replace("\"a\"", "\"b\""));
+
+    assertThat(change().reach()).containsOnly("shop.Tables.create", "shop.Rates.get");
   }
 
   @Test
