@@ -123,7 +123,7 @@ class DeepBaseIT {
             "Fix: restore synchronized in Uplink.send.",
             "Proved race: com.acme.Signer.out",
             "Fix: make the StringBuilder a local variable of Signer.sign again.")
-        .doesNotContain("Look for a concurrency bug");
+        .doesNotContain("Look for a concurrency bug", "No two threads shared");
   }
 
   @Test

@@ -55,7 +55,9 @@ public final class CodeEvents implements TwinEvents {
   public void onUse(Object instance, int site) {
     Round round = roundAt(site);
     if (round != null && intentOf(instance) != Intent.NONE) {
-      Hidden.run(() -> round.instances().addUse(instance, site));
+      Caller caller = caller();
+      Hidden.run(
+          () -> round.instances().addUse(instance, site, caller == null ? null : caller.twin));
     } else {
       TwinSites.close(site);
     }

@@ -1,6 +1,7 @@
 package dev.redflag.twins.round;
 
 import dev.redflag.runtime.mode.twins.TwinSites;
+import dev.redflag.runtime.site.ClassUse;
 import dev.redflag.twins.roots.Roots;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class Instances {
   private final Map<Source, List<Offer>> offers = new HashMap<>();
   private final IdentityHashMap<Object, Offer> agreed = new IdentityHashMap<>();
   private final Set<Object> used = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final IdentityHashMap<Object, Integer> firstUsers = new IdentityHashMap<>();
   private final Map<Integer, Integer> usesBySite = new HashMap<>();
 
   /** They are held weakly, because a test may wait until one is collected. */
@@ -90,9 +92,17 @@ final class Instances {
     return chosen;
   }
 
-  /** Notes that a method runs on an instance that is meant to be shared. */
-  synchronized void addUse(Object instance, int site) {
+  /**
+   * Notes that a method runs on an instance that is meant to be shared. If both twins use it, its
+   * class counts as shared, which no access shows if all its fields are final.
+   *
+   * @param twin null for any other thread
+   */
+  synchronized void addUse(Object instance, int site, @Nullable Integer twin) {
     used.add(instance);
+    if (twin != null && !twin.equals(firstUsers.computeIfAbsent(instance, key -> twin))) {
+      ClassUse.of(instance.getClass().getName()).addSharing(null);
+    }
     if (usesBySite.merge(site, 1, Integer::sum) >= PER_SITE) {
       TwinSites.close(site);
     }
