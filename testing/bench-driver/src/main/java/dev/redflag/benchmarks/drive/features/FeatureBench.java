@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Times each {@link Feature} as users call it, on a small input and on one ten times as large. */
@@ -102,6 +103,10 @@ public final class FeatureBench {
     }
     out.println(
         "Each cell is the time on each input (the last one's peak memory), relative to the plain run.");
+    out.println(
+        vias.stream()
+            .map(FeatureBench::label)
+            .collect(Collectors.joining(" | ", "| feature | ", " |")));
     int status = 0;
     for (Feature feature : features) {
       StringJoiner row = new StringJoiner(" | ", "| " + feature.name() + " | ", " |");
