@@ -2108,7 +2108,7 @@ public class Repairs {
     }
   }
 
-  // These tests could hang or fail in an ordinary run, which exploring in place replaces.
+  // These tests could hang or fail in an ordinary run, so they are only explored in place.
 
   // Fix: (story --in-place) take these locks in the same order on every path
   public static class OppositeLocks {

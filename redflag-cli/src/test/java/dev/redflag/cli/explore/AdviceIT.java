@@ -81,12 +81,16 @@ class AdviceIT {
     String type = one.file() + '$' + one.name();
     String options = one.source().startsWith("--") ? "" : one.source().replaceFirst("^\\w+", "");
     Outcome outcome =
-        user.test("--explore --schedules 200 --for 2m --seed 1" + options, type, libraries);
+        options.equals(" --in-place")
+            ? user.repeatInPlace("schedules=200,for=2m,seed=1", type, libraries)
+            : user.test("--explore --schedules 200 --for 2m --seed 1" + options, type, libraries);
     Run run = user.run();
 
-    assertThat(outcome.stdout())
+    assertThat(outcome.stdout()).as(outcome.stderr()).contains("RESULT after() SUCCESSFUL");
+    assertThat(run.results().stream().flatMap(result -> result.tests().stream()))
         .as(outcome.stderr())
-        .contains("RESULT before() FAILED", "RESULT after() SUCCESSFUL");
+        .contains(type + "#before")
+        .doesNotContain(type + "#after");
     assertThat(user.tests())
         .filteredOn(test -> test.test().endsWith("#after"))
         .singleElement()

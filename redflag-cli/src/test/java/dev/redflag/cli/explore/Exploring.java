@@ -54,11 +54,24 @@ public record Exploring(Jdk jdk, Path directory, Path classes) {
         List.of("--", jdk.java().toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     List<String> given = List.of(classNames.split(" ", -1));
     words.addAll(given.stream().filter(word -> word.startsWith("-")).toList());
-    List<String> classPath = new ArrayList<>(List.of(classes.toString(), junit()));
-    classPath.addAll(List.of(libraries));
-    words.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), "RunTests"));
+    words.addAll(List.of("-cp", classPathWith(libraries), "RunTests"));
     words.addAll(given.stream().filter(word -> !word.startsWith("-")).toList());
     return redflag(words.toArray(new String[0]));
+  }
+
+  /** Explores a JUnit class in place, without the ordinary run that would precede it. */
+  Outcome repeatInPlace(String options, String className, String... libraries) {
+    return ForkedJvm.of(jdk)
+        .in(directory)
+        .within(Duration.ofMinutes(5))
+        .agent(ForkedJvm.agentJar(), "explore,repetition,in-place,json=run.json", options)
+        .option("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPathWith(libraries))
+        .run("RunTests", className);
+  }
+
+  private String classPathWith(String... libraries) {
+    return Stream.concat(Stream.of(classes.toString(), junit()), Stream.of(libraries))
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Returns what the latest run says about each test. */

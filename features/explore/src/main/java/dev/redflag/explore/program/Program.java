@@ -91,6 +91,12 @@ final class Program implements Subject {
     return true;
   }
 
+  /** Before JDK 22, the launcher of a source file does not set the context class loader. */
+  @Override
+  public ClassLoader loader() {
+    return original.getClassLoader();
+  }
+
   @Override
   public boolean hasSecondCopy() {
     return !once && classPath.wasBypassed();

@@ -67,7 +67,11 @@ public record FileReplay(Subject subject, ScheduleFile file) {
       Throwable error = outcome.ending() instanceof Ending.Thrown thrown ? thrown.error() : null;
       Failure failure =
           Failures.describe(
-              subject.name(), outcome, subject.output(), decisiveSteps(outcome.trace()));
+              subject.name(),
+              subject.loader(),
+              outcome,
+              subject.output(),
+              decisiveSteps(outcome.trace()));
       Doubt doubt = Doubt.of(outcome.ending(), true);
       return new Result(
           test, doubt == null ? failure : failure.asSuspected(doubt.note), error, null);

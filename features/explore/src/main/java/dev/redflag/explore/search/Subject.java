@@ -5,6 +5,7 @@ import dev.redflag.explore.runtime.schedule.Outcome;
 import dev.redflag.explore.runtime.schedule.Settings;
 import dev.redflag.explore.runtime.strategy.Strategy;
 import java.util.List;
+import java.util.Objects;
 
 /** A program or a test that can run many times. */
 public interface Subject {
@@ -13,6 +14,12 @@ public interface Subject {
 
   /** Returns true if each run starts from a fresh state, and its threads end with it. */
   boolean isProgram();
+
+  /** Returns the loader that has the class files of the code under test. */
+  default ClassLoader loader() {
+    return Objects.requireNonNullElse(
+        Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
+  }
 
   /** Runs one schedule. The caller has the detector's hooks on. */
   Outcome run(Settings settings, Strategy strategy);

@@ -97,7 +97,7 @@ final class Triage {
 
   /** The schedule passes in virtual time, so there is none to replay. */
   private void onLongWait(Outcome waiting) {
-    Failure failure = Failures.describe(subject.name(), waiting, List.of());
+    Failure failure = Failures.describe(subject.name(), subject.loader(), waiting, List.of());
     if (!limits.earlier().failures().contains(failure.id())) {
       doubtful.putIfAbsent(
           failure.id(),
@@ -114,7 +114,8 @@ final class Triage {
 
   /** Records a hang as suspected. */
   void onDoubtful(Doubt doubt, Plan plan, Outcome outcome) {
-    Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+    Failure failure =
+        Failures.describe(subject.name(), subject.loader(), outcome, subject.output());
     if (!limits.earlier().failures().contains(failure.id())
         && !doubtful.containsKey(failure.id())) {
       doubtful.put(
@@ -139,7 +140,7 @@ final class Triage {
     // If the failure has damaged the subject, every further run fails, and shows nothing.
     Outcome shown =
         ordinary == null ? verifier.shortenStall(plan, moment, outcome, diagnosis) : outcome;
-    Failure failure = Failures.describe(subject.name(), shown, List.of());
+    Failure failure = Failures.describe(subject.name(), subject.loader(), shown, List.of());
     long margin = Verifier.marginOf(shown);
     String suppression = explorer.suppressions.coveringId(failure, subject.name());
     if (isKnown(failure) || suppression != null) {
@@ -163,7 +164,8 @@ final class Triage {
   /** Examines a failure that needs no stall. */
   @Nullable Stop onFailed(Plan plan, Outcome outcome) {
     Diagnosis diagnosis = Diagnosis.of(subject.name(), outcome);
-    Failure failure = Failures.describe(subject.name(), outcome, subject.output());
+    Failure failure =
+        Failures.describe(subject.name(), subject.loader(), outcome, subject.output());
     doubtful.remove(failure.id());
     boolean contaminated = isContaminated();
     damaged = true;

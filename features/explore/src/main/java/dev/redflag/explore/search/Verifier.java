@@ -140,7 +140,8 @@ final class Verifier {
           scheduleOf(
               simple,
               shown,
-              Failures.describe(subject.name(), shown, subject.output(), decisive),
+              Failures.describe(
+                  subject.name(), subject.loader(), shown, subject.output(), decisive),
               decisive));
     }
     Set<String> harmful =

@@ -26,19 +26,25 @@ public final class Failures {
   private Failures() {}
 
   /** Describes a schedule. The failure has no schedule file yet. */
-  public static Failure describe(String subject, Outcome outcome, List<String> output) {
-    return describe(subject, outcome, output, Story.fewPreemptions(outcome.trace()));
+  public static Failure describe(
+      String subject, ClassLoader loader, Outcome outcome, List<String> output) {
+    return describe(subject, loader, outcome, output, Story.fewPreemptions(outcome.trace()));
   }
 
   /**
    * Describes a schedule on which experiments were made.
    *
+   * @param loader has the class files of the subject
    * @param decisiveSteps the indices of the steps whose switches the failure depends on
    */
   public static Failure describe(
-      String subject, Outcome outcome, List<String> output, List<Integer> decisiveSteps) {
+      String subject,
+      ClassLoader loader,
+      Outcome outcome,
+      List<String> output,
+      List<Integer> decisiveSteps) {
     Ending.Hang hang = Diagnosis.hangBehind(outcome);
-    HangLocks locks = HangLocks.of(hang);
+    HangLocks locks = HangLocks.of(hang, loader);
     Diagnosis diagnosis = Diagnosis.of(subject, outcome, locks);
     Trace trace = outcome.trace();
     ThreadNames names = new ThreadNames(outcome.threads());

@@ -9,7 +9,6 @@ import dev.redflag.explore.runtime.schedule.Ending.Stuck;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of a hang: their names, and the lines that have chosen them. */
@@ -26,11 +25,9 @@ final class HangLocks {
 
   private HangLocks() {}
 
-  /** Reads the code of the threads of a hang, if there is one. */
-  static HangLocks of(Ending.@Nullable Hang hang) {
-    ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    LockFields search =
-        LockFields.of(Objects.requireNonNullElse(loader, ClassLoader.getSystemClassLoader()));
+  /** Reads the code of the threads of a hang, if there is one, from a loader's class files. */
+  static HangLocks of(Ending.@Nullable Hang hang, ClassLoader loader) {
+    LockFields search = LockFields.of(loader);
     HangLocks found = new HangLocks();
     for (Stuck thread : hang == null ? List.<Stuck>of() : hang.threads()) {
       found.add(thread, search);
