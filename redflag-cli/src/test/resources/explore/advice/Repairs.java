@@ -27,6 +27,11 @@ public class Repairs {
     int value = 1;
   }
 
+  /** The ordinary run would report this test's race first, without the advice of twins. */
+  @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
+  @org.junit.jupiter.api.condition.DisabledIfSystemProperty(named = "meet", matches = "true")
+  @interface NotInSecondRun {}
+
   static String key() {
     return Thread.currentThread().getName();
   }
@@ -1892,6 +1897,7 @@ public class Repairs {
     }
 
     @Test
+    @NotInSecondRun
     void before() {
       both(() -> assertEquals(1, Echo.ofVariable(1)), () -> assertEquals(2, Echo.ofVariable(2)));
     }
@@ -1913,6 +1919,7 @@ public class Repairs {
     }
 
     @Test
+    @NotInSecondRun
     void before() {
       both(() -> assertEquals(1, Echo.ofObject(1)), () -> assertEquals(2, Echo.ofObject(2)));
     }
@@ -1935,6 +1942,7 @@ public class Repairs {
     }
 
     @Test
+    @NotInSecondRun
     void before() {
       both(() -> assertEquals(1, bean.of(1)), () -> assertEquals(2, bean.of(2)));
     }

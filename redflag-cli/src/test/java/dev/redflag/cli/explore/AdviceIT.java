@@ -80,8 +80,9 @@ class AdviceIT {
       throws IOException {
     String type = one.file() + '$' + one.name();
     String options = one.source().startsWith("--") ? "" : one.source().replaceFirst("^\\w+", "");
+    boolean mayHang = one.source().matches(".*--(in-place|deadlocks)");
     Outcome outcome =
-        options.equals(" --in-place")
+        mayHang
             ? user.repeatInPlace("schedules=200,for=2m,seed=1", type, libraries)
             : user.test("--explore --schedules 200 --for 2m --seed 1" + options, type, libraries);
     Run run = user.run();
