@@ -58,6 +58,10 @@ class CompatibilityIT {
   private static final String STOCK = "b42846800056187c";
   private static final String SHELF = "b66ad25272a9da9c 707bd68acef14de6";
   private static final String PANTRY = "14a8f8a3d8e413ab 138645378dfcb9f7 5ad5a70964ba0beb";
+  private static final String PARTS =
+      "2cd44e63389cb015 890a91b1f480eb23 e8b792c21b12ad3e fc061a28219e3af1";
+  private static final String LARDER = "63f59cc7ae4172ba";
+  private static final String NESTED = "c39a08718e51cd06";
   private static final Owner JARS = new Owner("Pantry$Bag", "Pantry.JARS", "Pantry$Bag.items");
 
   /** Release 0.3.0 gave one id to all hangs of a program. Now each hang has its own. */
@@ -88,7 +92,10 @@ class CompatibilityIT {
           new Stored("0.6.0", "twins.session twins.json", LABELS, "", ""),
           new Stored("0.6.0", "stale.json", "ec4e69949b454168 8488698d1ebd40e0", STALE, ""),
           new Stored("0.7.0", "scan.json", "", "", SHELF),
-          new Stored("0.11.0-pantry", "run.session run.json", PANTRY, "", ""));
+          new Stored("0.11.0-pantry", "run.session run.json", PANTRY, "", ""),
+          new Stored("0.11.0-jars", "run.session run.json", PARTS, "", ""),
+          new Stored("0.12.0-larder", "run.session run.json", LARDER, "", ""),
+          new Stored("0.12.0-larder", "hang.json", "", NESTED, ""));
 
   @TempDir Path directory;
   @TempDir Path classes;
@@ -221,6 +228,12 @@ class CompatibilityIT {
           assertThat(run.findings())
               .extracting(finding -> finding.context().owner())
               .containsExactlyInAnyOrder(JARS, JARS, null);
+      case "0.11.0-jars run" ->
+          assertThat(run.findings())
+              .extracting(finding -> finding.context().owner())
+              .containsOnly(new Owner("Pantry$Jars", "Pantry.JARS", "Pantry$Jars.items"));
+      case "0.12.0-larder run" -> assertThat(read.toString()).contains("Larder.JARS");
+      case "0.12.0-larder hang" -> assertThat(run.failures().get(0).fix()).isNotEmpty();
       default -> {}
     }
   }
@@ -314,7 +327,9 @@ class CompatibilityIT {
   @CsvSource({
     "0.1.0, Stored, '', ba986b1d63f98797 dcc37e937d8afc6e",
     // Whether this run also shows the check-then-act error depends on its schedule.
-    "0.2.0, Kept, --predict --deadlocks --atomicity, b9110d1042a6ee6c bba51eedf34af4f5"
+    "0.2.0, Kept, --predict --deadlocks --atomicity, b9110d1042a6ee6c bba51eedf34af4f5",
+    "0.11.0-jars, Pantry, ''," + PARTS,
+    "0.12.0-larder, Larder, ''," + LARDER
   })
   void theBaselineCoversWhatAnOrdinaryRunFindsToday(
       String version, String program, String options, String ids) throws IOException {
@@ -356,7 +371,8 @@ class CompatibilityIT {
   @CsvSource({
     "0.3.0, Seats, sold.schedule, sold twice," + SOLD,
     "0.3.0, Seats hang, hang.schedule, Seats.enter(Seats.java:16)," + HANG,
-    "0.6.0, Notice, stale.schedule, 'Notice.text -> 0, a stale value'," + STALE
+    "0.6.0, Notice, stale.schedule, 'Notice.text -> 0, a stale value'," + STALE,
+    "0.12.0-larder, Larder hang, hang.schedule, Larder.nest(Larder.java:11)," + NESTED
   })
   @Tag("gate")
   void theScheduleOfAProgramReplaysItsFailure(
@@ -389,7 +405,8 @@ class CompatibilityIT {
   @CsvSource({
     "0.3.0, Seats, --schedules 200," + SOLD,
     "0.3.0, Seats hang, --schedules 200," + HANG,
-    "0.6.0, Notice, --weak-memory," + STALE
+    "0.6.0, Notice, --weak-memory," + STALE,
+    "0.12.0-larder, Larder hang, --schedules 200," + NESTED
   })
   @Tag("gate")
   void theBaselineCoversWhatAProgramShowsToday(
