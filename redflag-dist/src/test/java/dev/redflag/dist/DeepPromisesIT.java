@@ -424,7 +424,7 @@ class DeepPromisesIT {
     root.write(
         "app/build.gradle",
         root.read("build.gradle").replaceFirst(".*dev.redflag.*", "")
-            + "dependencies { testImplementation project(':fixtures') }");
+            + "\ndependencies { testImplementation project(':fixtures') }");
     assertThat(project.run("deep").passed())
         .contains("Twins finished 1 of 1 test")
         .doesNotContain("Proved race");

@@ -66,7 +66,11 @@ final class FakeDocker implements AutoCloseable {
   }
 
   private void answer(BufferedReader in, OutputStream out) throws IOException {
-    String path = in.readLine().split("[ ?]", -1)[1].replaceFirst("^/v[\\d.]+", "");
+    String first = in.readLine();
+    if (first == null) {
+      return; // The client has only checked that the server listens.
+    }
+    String path = first.split("[ ?]", -1)[1].replaceFirst("^/v[\\d.]+", "");
     int length = 0;
     for (String line = in.readLine(); !line.isEmpty(); line = in.readLine()) {
       if (line.startsWith("Content-Length: ")) {

@@ -15,10 +15,14 @@ import java.util.regex.Pattern;
 record Overlay(Execution execution, List<String> changes) {
   private static final Path SCRIPT = Path.of("src/test/resources/overlay.sh").toAbsolutePath();
 
-  /** The directories of Redflag, and the records of the build tools, which differ in each run. */
+  /**
+   * The directories of Redflag, and the records of the JVM and the build tools, which differ in
+   * each run. A new JVM deletes the attach socket that a killed one with its process id has left.
+   */
   private static final Pattern IGNORED =
       Pattern.compile(
           ".*/(redflag|redflag-report|redflag-baseline\\.txt|hsperfdata_[^/]*|\\.cache|\\.m2|sample-repository"
+              + "|\\.java_pid\\d+"
               + "|target/(surefire-reports|maven-status|maven-archiver|[^/]*\\.jar)"
               + "|\\.gradle|gradle-home|daemons|build/(test-results|reports|tmp))(/.*)? \\S+");
 
