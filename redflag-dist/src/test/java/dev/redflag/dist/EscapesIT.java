@@ -360,6 +360,7 @@ class EscapesIT {
             Calls.log("jni");
           }
           @Test void throughTheLinker() throws Exception {
+            Assumptions.assumeTrue(Runtime.version().feature() >= 22);
             // These sources are compiled for a JDK without that API.
             Class<?> linker = Class.forName("java.lang.foreign.Linker");
             Object lookup = linker.getMethod("defaultLookup").invoke(linker.getMethod("nativeLinker").invoke(null));
@@ -369,12 +370,14 @@ class EscapesIT {
         }
         """);
 
+    List<String> ways =
+        project.javaVersion() >= 22 ? List.of("jna", "jni", "linker") : List.of("jna", "jni");
     assertThat(project.run("check", "twins=true").passed())
-        .contains("3 tests run native code through com.acme.NativeTest");
-    assertThat(project.calls()).containsExactlyInAnyOrder("jna", "jni", "linker");
+        .contains(ways.size() + " tests run native code through com.acme.NativeTest");
+    assertThat(project.calls()).containsExactlyInAnyOrderElementsOf(ways);
 
     assertThat(project.run("check", "twins=true", "allowedNative=com.acme").passed())
-        .contains("4 of 4 tests ran as twins");
+        .contains("%1$d of %1$d tests ran as twins".formatted(ways.size() + 1));
   }
 
   @Test

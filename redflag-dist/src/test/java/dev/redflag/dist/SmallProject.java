@@ -196,6 +196,14 @@ final class SmallProject {
     return isMaven() ? Maven.command(own) : GradlePluginIT.commandOf(tool, own);
   }
 
+  /** Returns the feature release of the JDK that runs the build tool and its tests. */
+  int javaVersion() throws IOException {
+    String log = run("--version").passed();
+    Matcher version = Pattern.compile("(?:JVM|Java version): +(\\d+)").matcher(log);
+    assertThat(version.find()).as(log).isTrue();
+    return Integer.parseInt(version.group(1));
+  }
+
   /** Returns the name of the build's directory. */
   String output() {
     return isMaven() ? "target" : "build";
