@@ -408,7 +408,6 @@ class CompatibilityIT {
     "0.6.0, Notice, --weak-memory," + STALE,
     "0.12.0-larder, Larder hang, --schedules 200," + NESTED
   })
-  @Tag("gate")
   void theBaselineCoversWhatAProgramShowsToday(
       String version, String program, String options, String id) throws IOException {
     use(version);
@@ -426,7 +425,6 @@ class CompatibilityIT {
     "0.4.0, TicketsTest, --schedules 200, true," + TICKETS,
     "0.5.0, BellTest, --schedules 200 --max-stall 1s, false," + BELLS
   })
-  @Tag("gate")
   void theBaselineCoversWhatExploredTestsShowToday(
       String version, String test, String options, boolean races, String ids) throws IOException {
     use(version);
@@ -494,7 +492,6 @@ class CompatibilityIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void theOldIdOfAllHangsCoversOneInANewAndInAMergedReport() throws IOException {
     use("0.3.0");
     Exploring user = compile("");

@@ -12,6 +12,7 @@ class MavenPluginIT {
   private static final String RACES = "com.acme.CounterTest#races";
 
   @Test
+  @Tag("full")
   void exactlyTheRacingTestFailsAndTheFixMakesTheBuildPass() throws Exception {
     Sample shop = Maven.withPlugin("shop");
     String log = Maven.run(shop, "-T", "2", "verify").failed();

@@ -27,6 +27,7 @@ class ScanIT {
   }
 
   @Test
+  @Tag("full")
   void theGoalAndTheCommandFollowCallsBetweenModules() throws Exception {
     Sample shop = withCandidate(Maven.withPlugin("shop"));
     String path = "Shared through: com.acme.app.Till.CART -> com.acme.Cart.total";

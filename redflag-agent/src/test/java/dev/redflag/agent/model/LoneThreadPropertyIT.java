@@ -86,7 +86,6 @@ class LoneThreadPropertyIT {
 
   @Test
   @Tag("full")
-  @Tag("gate")
   void everyAccessKeepsItsRacesInEveryOrder() throws IOException {
     long seed = Long.getLong("redflag.seed", 2);
     for (Jdk jdk : Jdk.all()) {

@@ -84,6 +84,7 @@ class TwinDecisionsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"KioskTest", "ChannelKioskTest"})
+  @Tag("full")
   void aServerThatTheOtherTwinCallsWorksForBoth(String test) throws IOException {
     Result result = run("--twins", test);
 
@@ -102,7 +103,6 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void whatIsMockedNeverRuns() throws IOException {
     Result result =
         run("--twins", "ClassMockTest FieldMockTest LazyMockTest CommonMockTest HalfSetUpTest");
@@ -118,7 +118,6 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void aTestThatSwapsAMockIntoSharedStateRunsOnce() throws IOException {
     Result result = run("--twins", "SwappedMockTest MeterTest");
 
@@ -177,7 +176,6 @@ class TwinDecisionsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void aMistypedExclusionIsReportedBeforeTheFirstTest() throws IOException {
     Result result = run("--twins --not-twinned OnceTest#byPatern --not-explored Onec*", "OnceTest");
 

@@ -142,7 +142,6 @@ class TwinsIT {
 
   @Tag("full")
   @Test
-  @Tag("gate")
   void injectedServicesAreSharedAndMocksAreNot() throws IOException {
     Result result = run("--twins", "MockingTest GuiceTest MockitoRunnerTest");
 
