@@ -18,26 +18,26 @@ final class FastTrackPaper {
   private FastTrackPaper() {}
 
   static void run(Experiment e) throws IOException, InterruptedException, UsageException {
-    List<DetectorSpec> counted =
-        e.options.detectors().stream().filter(d -> d.name().matches("djit|fasttrack")).toList();
     e.time();
-    measureWithCounts(e, counted);
+    measureWithCounts(e);
     Table table = e.table("fasttrack-slowdown");
     e.settings().forEach(name -> table.column(name, "%.1f", e.ratio(name, Fork::medianMs)));
     table.summary("mean", row -> !NOT_IN_MEAN.contains(row), all -> all.average().orElseThrow());
-    addCounts(e, "", counted);
+    addCounts(
+        e, e.options.detectors().stream().filter(d -> d.name().matches("djit|fasttrack")).toList());
   }
 
   /** Runs only the part that measures no time. */
   static void runCounts(Experiment e) throws IOException, InterruptedException, UsageException {
-    measureWithCounts(e, e.options.detectors());
-    addCounts(e, COUNTED, e.options.detectors());
+    measureWithCounts(e);
+    addCounts(e, e.options.detectors());
   }
 
-  private static void measureWithCounts(Experiment e, List<DetectorSpec> counted)
+  /** Counts a single round, because the warnings of a lockset grow with the number of rounds. */
+  private static void measureWithCounts(Experiment e)
       throws IOException, InterruptedException, UsageException {
     for (String program : e.options.kernels()) {
-      for (DetectorSpec d : counted) {
+      for (DetectorSpec d : e.options.detectors()) {
         e.count(
             program,
             d.label() + COUNTED,
@@ -48,14 +48,13 @@ final class FastTrackPaper {
   }
 
   /** FastTrack also allocates a clock when reads become shared, and a write then compares it. */
-  private static void addCounts(Experiment e, String warningsFrom, List<DetectorSpec> counted)
-      throws IOException {
+  private static void addCounts(Experiment e, List<DetectorSpec> counted) throws IOException {
     Table warnings = e.table("fasttrack-warnings");
     for (String name : e.settings().stream().filter(s -> !s.equals("empty")).toList()) {
       // The paper's MultiRace reports no lockset warnings.
       ToDoubleFunction<Fork> count =
           name.startsWith("multirace") ? f -> f.accurate().size() : Fork::racyVariables;
-      warnings.column(name, "%.0f", e.median(name + warningsFrom, count));
+      warnings.column(name, "%.0f", e.median(name + COUNTED, count));
     }
     warnings.total();
     Table counts = e.table("fasttrack-counts");
